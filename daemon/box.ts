@@ -1,6 +1,6 @@
 // The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing here decides anything.
 import { openOutgoing } from "./outgoing.ts";
-import type { ClockWatch } from "./runtime/clock-watch.ts";
+import { type ClockWatch, watchClock } from "./runtime/clock-watch.ts";
 import { join } from "node:path";
 import about from "../package.json" with { type: "json" };
 import {
@@ -14,48 +14,43 @@ import type { Config } from "../config/index.ts";
 import { BoxAccounting } from "./accounting.ts";
 import { type Books, namelessAct, openBooks } from "./books/index.ts";
 import { type EngineAccess, keepReady, openEngineAccess, cutOffOf } from "./boxes/cut-off.ts";
-import { backupsTo } from "./boxes/backup.ts";
 import type { Decide, Engine } from "./boxes/engine.ts";
 import { openCluster, openEngine } from "./boxes/engine-start.ts";
 import { type TitleTexts, titleTexts, withOpenTitles } from "./boxes/open-titles.ts";
 import { keepTogether } from "./boxes/ledger-upkeep.ts";
 import { mayJudgeAge } from "./domain/clock-trust.ts";
 import { defined } from "./domain/defined.ts";
-import type { BoxId, UserId } from "./domain/ids.ts";
-import { deviceProblems } from "./features/terminals/device-plan.ts";
-import { startListeners } from "./listeners.ts";
-import { type MoneyMovement, openSite, zoneOf } from "./features/system/site.ts";
-import { cannotListen, placesOf, portsOf } from "./listen-addresses.ts";
-import { openTerminals, setTerminals } from "./features/terminals/start-terminals.ts";
-import { identify, refuseLostStore } from "./identity.ts";
-import { forwardLog } from "./features/network/log-forwarding.ts";
-import { type RestartState, nextLife } from "./restart-state.ts";
-import { closeEndedUsers } from "./features/people/closing.ts";
-import { bookDueGrants } from "./features/credit/due-grants.ts";
-import type { HashCost } from "./runtime/hashing.ts";
-import { openSecrets } from "./runtime/secrets.ts";
-import { DirectoryPasswords } from "./features/sign-in/directory-passwords.ts";
-import { ProviderSignIn } from "./features/sign-in/providers/provider-sign-in.ts";
-import { SecondFactors } from "./features/sign-in/second-factor.ts";
-import { createSignIn } from "./features/sign-in/sign-in.ts";
-import { sourceDirectories } from "./features/sign-in/source-directories.ts";
-import { recordChanges, recordNotices, type SettingsRecord, recordSettings } from "./recorded-settings.ts";
-import { repeatErasures } from "./features/privacy/erasing.ts";
-import { keepPrivacy } from "./features/privacy/upkeep.ts";
-import { OnlinePayments } from "./features/payments/online-payments.ts";
-import { enginesOf, findMachine } from "./printing/documents/convert/engines.ts";
-import { startPrinting } from "./printing/start.ts";
-import { contradictions, keepBooks } from "./maintenance.ts";
+import type { BoxId } from "./domain/ids.ts";
 import {
-  type RestoreInput,
+  type BoxSettings,
+  type Flags,
+  readSettings,
+  type SettingProblem,
+  undoSettings,
+  zoneOf,
+} from "./settings.ts";
+import { cannotListen, placesOf, portsOf } from "./listen-addresses.ts";
+import {
+  deviceProblems,
   giveUp,
   prepareIn,
   recordRestore,
+  repeatErasuresAfterRestore,
   restoreBox as restoreInto,
-  settle,
+  type RestoreInput,
   type RestoreState,
   restoreStateOf,
-} from "./features/backup/restore/restore.ts";
+  settle,
+  startFeatures,
+} from "./features.ts";
+import { identify, type MoneyMovement, refuseLostStore } from "./identity.ts";
+import { type RestartState, nextLife } from "./restart-state.ts";
+import type { HashCost } from "./runtime/hashing.ts";
+import { openSecrets } from "./runtime/secrets.ts";
+import { recordChanges, recordNotices, type SettingsRecord, recordSettings } from "./recorded-settings.ts";
+import { enginesOf, findMachine } from "./printing/documents/convert/engines.ts";
+import { startPrinting } from "./printing/start.ts";
+import { keepBooks } from "./maintenance.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { Fault, isFault } from "./runtime/faults.ts";
 import { makeDirectory } from "./runtime/files.ts";
@@ -66,9 +61,14 @@ import { growInLargeSteps } from "./runtime/memory.ts";
 import { newSalt, systemRandom, uuidv7 } from "./runtime/random.ts";
 import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
 import { TitleSeal } from "./runtime/title-seal.ts";
-import { type BoxSettings, type Flags, type SettingProblem, readSettings, undoSettings } from "./settings.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
 import type { Secrecy } from "./state/view.ts";
+import { forwardLog } from "./runtime/log-forwarding.ts";
+import { Reading } from "./books/reading.ts";
+import { Mailer } from "./runtime/mail/mailer.ts";
+import type { StartupCore } from "./core.ts";
+import { createLedgerReader } from "./books/ledger-reader.ts";
+import { createCatchUp } from "./http/catch-up.ts";
 import { errorMessage } from "./domain/error-message.ts";
 
 export interface BoxOptions extends Flags {
@@ -197,131 +197,61 @@ type StartParts = {
 
 async function build(
   options: BoxOptions,
-  told: StartParts,
+  parts: StartParts,
   log: Log,
   shutdown: Shutdown,
   before?: RestartState,
 ): Promise<Box> {
-  const { settings, money, kept, restored } = told;
+  const { settings, money, kept, restored } = parts;
   const { data } = options;
-  const { config } = settings;
   const next = nextLife(clock);
-  const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(
-    data,
-    config,
-    log,
-    shutdown,
-  );
-  const box = await identify({
-    data,
-    store: engine.replica,
-    books,
-    currency: config.currency,
-    money,
-    newId,
-    now: clock.now,
-  });
-  const secrets = await unlock(options, inUse, log);
-  const watched: WatchedClock = {};
-  const { accounting, access, keeper, verifier } = await openLedger(engine, {
-    data,
-    texts,
-    secrecy,
-    books,
-    box,
-    config,
-    log,
-    shutdown,
-    failed: diskFailed,
-    watched,
-    keys: secrets.fingerprints,
-  });
-  const { guard, http } = openOutgoing({ accounting, settings, clock });
-  const base = {
-    data,
-    box,
-    config,
-    keys: secrets.fingerprints,
-    accounting,
-    guard,
-    http,
-    clock,
-    random,
-    log,
-    shutdown,
-  };
-  const proofs = await openSignIn({ ...base, books, secrets, log: log.child("sign-in"), newId });
-  const upkeep = await startPrivacy(engine, access, {
-    ...base,
-    ...proofs,
-    books,
-    kept,
-    isClockRight: ageJudge(watched, books),
-  });
-  keepRecorded(engine, settings, base);
-  const site = await openSite(base);
-  watched.time = site.time;
-  const printing = await startPrinting({ ...base, time: site.time, books, ...secrets, ...othersOf(engine) });
-  shutdown.add("presence", keepReady(access, accounting, printing.spool, box));
-  keepAccounts(base);
-  await setTerminals(base);
-  const cutOff = cutOffOf(access);
-  const places = openTerminals({
-    ...base,
-    printing,
-    signIn: proofs.signIn,
-    secrets,
-    cutOff,
-    role: engine.role,
-  });
-  followTerminals(settings, () => setTerminals(base), places.devices);
-
-  const isInUse = (): boolean => money.moved() || accounting.ask({ name: "jobs" }).length > 0;
-  const rename = renaming(settings, box);
-  const cluster = await openCluster({
-    ...base,
-    rename,
-    ...proofs,
-    version,
+  const {
+    core: base,
     engine,
-    newId,
-    isInUse,
+    access,
+    ledger,
+    failed,
+    isClockRight,
+  } = await openCore(options, parts, log, shutdown);
+  const { box, config, accounting, secrets } = base;
+  const keys = secrets.fingerprints;
+  await repeatErasuresAfterRestore(base);
+  keepRecorded(engine, settings, { ...base, keys });
+  const printing = await startPrinting({ ...base, ...secrets, ...othersOf(engine), books: ledger.books });
+  shutdown.add("presence", keepReady(access, accounting, printing.spool, box));
+  const catchUp = createCatchUp([() => printing.arrivals.caughtUp(), () => ledger.keeper.caughtUp()], clock);
+  const core: StartupCore = { ...base, catchUp };
+  const cluster = await openCluster({
+    ...core,
     ...next.acts,
-    zone: zoneOf(config),
+    engine,
+    keys,
+    rename: renaming(settings, box),
+    isInUse: () => money.moved() || accounting.ask({ name: "jobs" }).length > 0,
   });
-  const { addresses, notice } = await startListeners({
-    ...site,
-    ...base,
-    version,
-    listen: placesOf(options, config, before?.ports),
-    kept,
-    moneyMoved: money.moved,
-    ...next.acts,
-    restored,
-    prepareRestore: (file, passphrase) =>
-      prepareIn(data, {
-        file,
-        passphrase: async () => passphrase,
-        newId,
-        engine: restoring,
-        breathe: () => clock.sleep(0),
-      }),
-    store: engine,
-    role: engine.role,
-    cluster,
-    ...othersOf(engine),
-    cutOff,
-    books,
-    keeper,
-    verifier,
-    secrets,
-    settings,
-    breaches: contradictions(engine.replica, log),
-    ...proofs,
-    upkeep,
-    ...places,
+  const { addresses, notice } = await startFeatures(core, {
+    engine,
+    offline: access.offline,
+    ledger,
     printing,
-    backup: backupsTo({ ...base, version, engine, books }),
+    cluster,
+    logFiles: kept,
+    listen: placesOf(options, config, before?.ports),
+    restart: next.acts.restart,
+    restoring: {
+      restored,
+      restore: next.acts.restore,
+      prepareRestore: (file, passphrase) =>
+        prepareIn(data, {
+          file,
+          passphrase: async () => passphrase,
+          newId,
+          engine: restoring,
+          breathe: () => clock.sleep(0),
+        }),
+    },
+    moneyMoved: money.moved,
+    isClockRight,
   });
   if (restored.is === "proving") await recordRestore(accounting, restored.asked, log);
   return {
@@ -336,14 +266,58 @@ async function build(
   };
 }
 
-/** Closes accounts whose end has come, and books regular grants. */
-function keepAccounts(
-  parts: Parameters<typeof closeEndedUsers>[0] &
-    Parameters<typeof bookDueGrants>[0] &
-    Pick<LedgerParts, "shutdown">,
-): void {
-  parts.shutdown.add("ended accounts", closeEndedUsers(parts).stop);
-  parts.shutdown.add("regular grants", bookDueGrants(parts).stop);
+/** Opens the state, the ledger and the keys, and everything else that all features may use. */
+async function openCore(options: BoxOptions, { settings, money }: StartParts, log: Log, shutdown: Shutdown) {
+  const { data } = options;
+  const { config } = settings;
+  const { currency } = config;
+  const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(
+    data,
+    config,
+    log,
+    shutdown,
+  );
+  const box = await identify({ data, store: engine.replica, books, currency, money, newId, now: clock.now });
+  const secrets = await unlock(options, inUse, log);
+  const watched: WatchedClock = {};
+  const base = { data, box, config, clock, random, log, shutdown };
+  const { accounting, access, keeper, verifier } = await openLedger(engine, {
+    ...base,
+    texts,
+    secrecy,
+    books,
+    failed: diskFailed,
+    watched,
+    keys: secrets.fingerprints,
+  });
+  const isClockRight = ageJudge(watched, books);
+  const time = await watchClock({ data, clock, log: log.child("clock") });
+  shutdown.add("clock", () => time.stop());
+  watched.time = time;
+  const reading = new Reading(join(data, "books.sqlite"), clock);
+  const reporting = new Reading(join(data, "books.sqlite"), clock);
+  shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
+  const ledger = { books, keeper, verifier, reading };
+  const mailer = new Mailer({ ...base, secrets, directory: join(data, "mail"), log: log.child("mail") });
+  shutdown.add("mail", () => mailer.close());
+  const core: Omit<StartupCore, "catchUp"> = {
+    ...base,
+    ...openOutgoing({ accounting, settings, clock }),
+    version,
+    startedAt: clock.now(),
+    role: engine.role,
+    settings,
+    currency,
+    zone: zoneOf(config),
+    accounting,
+    books: createLedgerReader({ ...ledger, reporting, accounting, clock }),
+    cutOff: cutOffOf(access),
+    secrets,
+    time,
+    mailer,
+    newId,
+  };
+  return { core, engine, access, ledger, failed, isClockRight };
 }
 
 /** Gives the box another name, as an administrator does in its console. */
@@ -351,64 +325,6 @@ const renaming =
   (settings: BoxSettings, by: string) =>
   (name: string): ReturnType<BoxSettings["change"]> =>
     settings.change({ values: { "box.name": name }, by, at: clock.now() });
-
-/** Changed terminals and devices are in effect at once. */
-const followTerminals = (
-  settings: BoxSettings,
-  set: () => Promise<void>,
-  devices: { renew(): Promise<void> },
-): void =>
-  settings.follow(async (changed) => {
-    if (!changed.includes("terminals") && !changed.includes("devices.cctalkPin")) return;
-    await set();
-    await devices.renew();
-  });
-
-type SignInStart = Omit<Parameters<typeof DirectoryPasswords.open>[0], "directories"> &
-  Omit<Parameters<typeof createSignIn>[0], "directories"> &
-  Parameters<typeof sourceDirectories>[0] &
-  ConstructorParameters<typeof SecondFactors>[0] &
-  ConstructorParameters<typeof OnlinePayments>[0] &
-  ConstructorParameters<typeof ProviderSignIn>[0];
-
-/** All ways to prove who one is, and the way to pay on the web, which needs the same secrets. */
-async function openSignIn(parts: SignInStart) {
-  const directories = await DirectoryPasswords.open({ ...parts, directories: sourceDirectories(parts) });
-  const signIn = createSignIn({ ...parts, directories });
-  return {
-    signIn,
-    secondFactors: new SecondFactors(parts),
-    providers: new ProviderSignIn(parts),
-    payments: new OnlinePayments(parts),
-    forgetPasswords: (isErased: (user: UserId) => boolean) => directories.forgetErased(isErased),
-  };
-}
-
-type PrivacyStart = Omit<
-  Parameters<typeof keepPrivacy>[0],
-  "mayTrim" | "rewriteState" | "forgetJournal" | "repeatErasures"
-> &
-  Parameters<typeof repeatErasures>[0] &
-  Pick<LedgerParts, "box">;
-
-/** Repeats erasures that a restored backup does not know, before anybody is served; then deletes personal data when its time is over. */
-async function startPrivacy(
-  engine: Engine,
-  { offline }: EngineAccess,
-  parts: PrivacyStart,
-): Promise<ReturnType<typeof keepPrivacy>> {
-  const repeat = async (): Promise<void> => {
-    if (engine.role === "alone") await repeatErasures({ ...parts, log: parts.log.child("privacy") });
-  };
-  await repeat();
-  return keepPrivacy({
-    ...parts,
-    repeatErasures: repeat,
-    mayTrim: () => !engine.clustered || engine.link().executor === parts.box,
-    rewriteState: () => engine.rewrite(),
-    forgetJournal: async (before) => offline?.forget(before),
-  });
-}
 
 function keepRecorded(
   { role }: Engine,

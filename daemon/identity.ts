@@ -26,10 +26,15 @@ interface IdentifyParts extends Omit<IdentityParts, "known"> {
   readonly books: { hasMoney(): boolean };
   readonly currency: string;
   /** Gets its `moved` here, which says from then on whether money has moved. */
-  readonly money: { moved: () => boolean };
+  readonly money: MoneyMovement;
 }
 
 /** Identifies the box once it is sure that the store is its own. */
+/** Tells whether any money has moved, after which the currency cannot change. True until the ledger is open. */
+export interface MoneyMovement {
+  moved: () => boolean;
+}
+
 export function identify({ data, store, books, currency, money, newId, now }: IdentifyParts): Promise<BoxId> {
   const meta = store.get("/q/meta");
   const isIn = (prefix: string, counts: (value: string) => boolean): boolean =>

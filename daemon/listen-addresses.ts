@@ -2,7 +2,7 @@
 import type { Config, Listen } from "../config/index.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Flags } from "./settings.ts";
-import { isOpen } from "./features/printers/announcement.ts";
+import { isOpen } from "./runtime/addresses.ts";
 
 const listenerNames = ["http", "https", "ipp", "ipps"] as const;
 type ListenerName = (typeof listenerNames)[number];
@@ -59,4 +59,13 @@ export function cannotListen(
   const remedy =
     "Name another place with --http, --https, --ipp or --ipps, or under listen: in the settings.";
   return new Fault("config-invalid", `${sentence} ${remedy}`, { retry: "later", cause });
+}
+
+/** The address of the pages that a box announces on its network: that with TLS, if there is one. */
+export function announcedEndpoint(
+  config: Config,
+  listen: ListenAddresses,
+): Listen & { readonly scheme: "http" | "https" } {
+  const https = listen.https ?? config.listen.https;
+  return https ? { ...https, scheme: "https" } : { ...listen.http, scheme: "http" };
 }

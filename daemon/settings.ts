@@ -329,3 +329,7 @@ async function textOf(path: string): Promise<string | undefined> {
 
 const unreadable = (path: string, why: string, cause?: unknown): Fault =>
   new Fault("config-invalid", `The settings file ${path} cannot be read: ${why}.`, { retry: "never", cause });
+
+/** Time zone of the site: from the settings, or the machine's own. */
+export const zoneOf = ({ timeZone }: Pick<Config, "timeZone">): string =>
+  timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { findEtcd, isDue, restoring, type SigningTools, StoreUnavailable } from "../../cluster/index.ts";
 import { type Config, readEnvironment } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { Cluster } from "../deps.ts";
+import { type Cluster, createBoxesService } from "./boxes-service.ts";
 import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { type Clock, dateOf } from "../runtime/clock.ts";
@@ -13,7 +13,6 @@ import type { Random } from "../runtime/random.ts";
 import { every } from "../runtime/schedule.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import { openClustered } from "./cluster-engine.ts";
-import { createBoxesService } from "./boxes-service.ts";
 import { takeDuties } from "./voter-duties.ts";
 import { type ClusterAccess, type Decide, type Engine, openAlone } from "./engine.ts";
 import { serveHere } from "./first-voter.ts";
@@ -25,9 +24,6 @@ import { serveBecoming, serveBoxes } from "./voter-service.ts";
 import { type VoterStore, completeTransition } from "./role-transition.ts";
 import { type JoinTokens, joinTokens } from "./tokens.ts";
 import { endingUpgrades, endWhenOutdated } from "./feature-upgrade.ts";
-import { paymentsThrough, servePayments } from "./remote-payments.ts";
-import { type RemoteSignInParts, serveSignIn } from "./remote-sign-in.ts";
-import type { OnlinePayments } from "../features/payments/online-payments.ts";
 
 interface Parts {
   readonly data: string;
@@ -91,10 +87,6 @@ interface ClusterServiceParts extends Parts {
   readonly newId: () => string;
   readonly restart: () => void;
   readonly rename: MembershipChangesParts["rename"];
-  readonly signIn: RemoteSignInParts["signIn"];
-  readonly secondFactors: RemoteSignInParts["secondFactors"];
-  readonly providers: RemoteSignInParts["providers"];
-  readonly payments: OnlinePayments;
   /** Says whether money or jobs of users are here. */
   readonly isInUse: () => boolean;
 }
@@ -119,16 +111,12 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
     const ca = await readCa(data);
     if (ca) serveBoxes({ data, box, currency: config.currency, clustered, ca, tools, accounting, log });
     serveBecoming(clustered, accounting, moves.become);
-    if (clustered.voter) serveSignIn(clustered.peers, parts);
-    if (clustered.voter) servePayments(clustered.peers, parts.payments);
     clustered.own.mayStandIn = config.cluster.standIn && etcdOr(log) !== undefined;
     const keepIt = (): Promise<void> => keepPlace({ ...parts, log, tools }, clustered, tokens);
     const keep = every(keepEveryMs, "keep its place among the boxes", keepIt, { clock, log });
     void keep.soon();
     shutdown.add("place", () => void keep.stop());
   }
-  const payments = parts.payments.start(clustered ? paymentsThrough(clustered) : async () => undefined);
-  shutdown.add("payments", () => payments.stop());
   const decides = (): boolean => !clustered || engine.link().executor === box;
   if (clustered) takeDuties({ ...parts, clustered, decides, moves, log });
   const upgrades = every(

@@ -17,7 +17,7 @@ import { boxCommands } from "../features/system/cli/box.ts";
 import { clusterCommands } from "../features/cluster/cli/cluster.ts";
 import { certificateCommand } from "../features/network/cli/certificate.ts";
 import { credentialCommands } from "../features/people/cli/credentials.ts";
-import { delegationCommands } from "../features/people/cli/delegations.ts";
+import { delegationCommands } from "../features/jobs/cli/delegations.ts";
 import { displayCommand } from "../features/terminals/cli/display.ts";
 import { doctorCommand } from "../features/system/cli/doctor.ts";
 import { guestCommands } from "../features/people/cli/guests.ts";

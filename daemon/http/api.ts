@@ -5,28 +5,21 @@ import { isIP } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Tls } from "../features/network/certificates/state.ts";
+import type { Tls } from "../runtime/tls.ts";
 import { defined } from "../domain/defined.ts";
 import { hasPermission, type Permission } from "../domain/permissions.ts";
 import { type Language, languageOf } from "../words/index.ts";
 import type { RouteAudience } from "./route.ts";
-import type { Deps } from "../deps.ts";
-import { addressOf, type BrowserRequest, whoShows } from "./browsers.ts";
-import { home } from "../features/system/home.ts";
-import { keyWith } from "../features/integrations/handlers/api-keys.ts";
-import { metrics } from "../features/system/metrics.ts";
+import { addressOf, type BrowserRequest, type SessionChecks, whoShows } from "./browsers.ts";
+import { keyWith, loadToken, may, type Principal, TokenVerifier } from "./principal.ts";
 import { openapi } from "./openapi.ts";
-import { addPages, isNew, pagesAreBuilt } from "./pages.ts";
+import { addPages, pagesAreBuilt } from "./pages.ts";
 import { lateServer, listen, listenLocally, serverOverTls, type WebAddress } from "./listening.ts";
 import { addLive, type AdmittedListener } from "./live.ts";
-import { loadToken, may, type Principal, TokenVerifier } from "./principal.ts";
 import { doorProblem, type Problem } from "./problems.ts";
-import { type Authorize, buildServer, type LanguageOfRequest, tell } from "./server.ts";
-import { addPayments, bringsPayment } from "../features/payments/handlers/payments.ts";
-import { addSignInServices, bringsAnswer } from "../features/sign-in/handlers/sign-in-services.ts";
-import { statusView } from "../features/system/handlers/status.ts";
-import { addInstallers } from "../features/printers/installers.ts";
-import { addStrictness, addTrust } from "../features/network/trust.ts";
+import { type Authorize, buildServer, tell } from "./server.ts";
+import type { Core } from "../core.ts";
+import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
 export interface ApiOptions {
   /** The data directory: the socket and the token live there. */
@@ -53,13 +46,14 @@ const headersTimeoutMs = 10_000;
 
 const socketPath = (data: string): string => join(data, "quoin.sock");
 
-export async function startApi(deps: Deps, options: ApiOptions): Promise<Api> {
+export async function startApi(core: Core, webApp: WebApp, options: ApiOptions): Promise<Api> {
+  const deps = { ...webApp.sessions, ...core };
   const verifier = new TokenVerifier(await loadToken(options.data, deps.random), deps.clock, (token) =>
     keyWith(deps, token),
   );
   const languageFor: LanguageOfRequest = (request) => {
     const wanted = request.headers["accept-language"];
-    return wanted === undefined || wanted === "*" ? deps.language : languageOf(wanted);
+    return wanted === undefined || wanted === "*" ? deps.config.language : languageOf(wanted);
   };
 
   const owner: Authorize = () => ({ kind: "owner" });
@@ -67,27 +61,23 @@ export async function startApi(deps: Deps, options: ApiOptions): Promise<Api> {
     const principal = identifyByToken(verifier, request, reply, languageFor(request), deps.clock.now());
     return "kind" in principal && principal.kind === "anonymous" ? whoShows(deps, request, who) : principal;
   };
-  const knows = (name: string): boolean => name === hostname().toLowerCase() || deps.certificates.knows(name);
-  const web = buildServer(deps, bearer, languageFor);
+  const knows = (name: string): boolean => name === hostname().toLowerCase() || webApp.isOwnName(name);
+  const web = buildServer(core, webApp, bearer, languageFor);
   web.addHook("onRequest", async (request, reply) => {
     const refused = foreign(request, knows);
-    const isAwaited = refused === "foreign-origin" && (bringsAnswer(request) || bringsPayment(request));
+    const isAwaited = refused === "foreign-origin" && webApp.takesForeignOrigin(request);
     if (refused && !isAwaited) return tell(reply, doorProblem(languageFor(request), refused));
   });
-  addStrictness(web, deps);
-  addTrust(web, deps);
-  addInstallers(web, deps, languageFor);
-  addSignInServices(web, deps);
-  addPayments(web, deps);
-  addProbes(web, deps, bearer, languageFor);
-  addLive(web, deps, listenerOf(deps, knows));
-  if ((options.pages ?? true) && pagesAreBuilt()) addPages(web, () => isNew(deps));
-  else addHome(web, deps, languageFor);
+  webApp.addOtherAddresses(web, languageFor);
+  addProbes(web, core, webApp, bearer, languageFor);
+  addLive(web, { ...core, followPrinters: webApp.followPrinters }, listenerOf(deps, knows));
+  if ((options.pages ?? true) && pagesAreBuilt()) addPages(web, webApp.isNew);
+  else addHome(web, webApp, languageFor);
 
   const local = lateServer(() => {
-    const app = buildServer(deps, owner, languageFor);
-    addProbes(app, deps, owner, languageFor);
-    addHome(app, deps, languageFor);
+    const app = buildServer(core, webApp, owner, languageFor);
+    addProbes(app, core, webApp, owner, languageFor);
+    addHome(app, webApp, languageFor);
     return app;
   });
   const safe = options.https && serverOverTls(web, options.https.tls);
@@ -114,7 +104,7 @@ type NameCheck = (name: string) => boolean;
 
 /** Listener for the pages of a signed-in user; those of the console get all changes. */
 const listenerOf =
-  (deps: Deps, knows: NameCheck) =>
+  (deps: Core & SessionChecks, knows: NameCheck) =>
   (request: IncomingMessage): AdmittedListener | number => {
     const ip = request.socket.remoteAddress ?? "";
     const showing: BrowserRequest = {
@@ -168,7 +158,13 @@ function isOurs(host: string, knows: NameCheck): boolean {
 }
 
 /** Adds routes outside the contract: pages, and probes for monitoring. */
-function addProbes(app: FastifyInstance, deps: Deps, admit: Authorize, languageFor: LanguageOfRequest): void {
+function addProbes(
+  app: FastifyInstance,
+  { version }: Core,
+  { routes, probes }: WebApp,
+  admit: Authorize,
+  languageFor: LanguageOfRequest,
+): void {
   const page = (
     url: string,
     who: RouteAudience,
@@ -187,27 +183,27 @@ function addProbes(app: FastifyInstance, deps: Deps, admit: Authorize, languageF
   };
   page("/healthz", "anyone", undefined, "text/plain; charset=utf-8", async () => "ok\n");
   page("/readyz", "anyone", undefined, "text/plain; charset=utf-8", async (_request, reply) => {
-    const { ready } = await deps.status();
+    const ready = await probes.isReady();
     if (!ready) reply.code(503);
     return ready ? "ready\n" : "not ready\n";
   });
   page("/metrics", "operator", "box.see", "text/plain; version=0.0.4; charset=utf-8", async () =>
-    metrics(statusView(deps, await deps.status())),
+    probes.metrics(),
   );
   page("/api/openapi.json", "operator", undefined, "application/json", async ({ query }) => {
     const language = (query as { readonly language?: unknown }).language === "fr" ? "fr" : "en";
-    return JSON.stringify(openapi((await deps.status()).version, language));
+    return JSON.stringify(openapi(routes, version, language));
   });
 }
 
 /** Serves the first page of a checkout whose pages are not built: what runs here, and the next commands. */
-function addHome(app: FastifyInstance, deps: Deps, languageFor: LanguageOfRequest): void {
+function addHome(app: FastifyInstance, { probes }: WebApp, languageFor: LanguageOfRequest): void {
   app.get("/", async (request, reply) => {
     reply.headers({
       "content-security-policy":
         "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
       vary: "accept-language",
     });
-    return reply.type("text/html; charset=utf-8").send(home(deps, await deps.status(), languageFor(request)));
+    return reply.type("text/html; charset=utf-8").send(await probes.plainHome(languageFor(request)));
   });
 }

@@ -2,11 +2,12 @@
 import { timingSafeEqual } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { signInMs } from "../domain/identity-provider.ts";
-import { isOfNow, isOver, isPresent, seenEveryMs, type User } from "../domain/user.ts";
+import { type BrowserSession, isOfNow, isOver, isPresent, seenEveryMs, type User } from "../domain/user.ts";
 import { shownWith } from "../accounting.ts";
 import type { RouteAudience } from "./route.ts";
-import type { Deps } from "../deps.ts";
 import type { Principal } from "./principal.ts";
+import type { UserId } from "../domain/ids.ts";
+import type { Core } from "../core.ts";
 
 /** `sign-in`: kept while its owner signs in at a service outside the box. */
 type Cookie = "session" | "kiosk" | "sign-in";
@@ -28,6 +29,17 @@ export interface Browser {
 /** Part of a request that identifies a browser, also as it opens a socket. */
 export type BrowserRequest = Pick<FastifyRequest, "headers" | "protocol" | "ip">;
 
+/** The parts of the sign-in feature by which the server judges a session. */
+export interface SessionChecks {
+  readonly secondFactors: { isOn(user: UserId): boolean };
+  /** True if the settings require a second factor of people with a role. */
+  readonly asksSecondFactor: boolean;
+  /** Records that a session was used from a network address. */
+  readonly present: { seen(address: string, session: BrowserSession): void };
+  /** Tells whether the user of a session typed their password in the last minutes. */
+  readonly proofs: { isRecent(session: BrowserSession): boolean };
+}
+
 /** Header by which a page of the box shows that it is one. */
 export const pageHeader = "quoin-csrf";
 /** Longer than a token, shorter than what makes hashing it an attack. */
@@ -36,7 +48,7 @@ const longestToken = 128;
 const kioskDays = 400;
 
 /** Principal of these cookies, for a route of this kind: one browser may be a screen and a signed-in user at once. */
-export function whoShows(deps: Deps, request: BrowserRequest, who: RouteAudience): Principal {
+export function whoShows(deps: Core & SessionChecks, request: BrowserRequest, who: RouteAudience): Principal {
   if (who === "kiosk") {
     const screen = shown(deps, request, "kiosk", (id) => deps.accounting.ask({ name: "screen", id }));
     return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
@@ -55,7 +67,7 @@ export function whoShows(deps: Deps, request: BrowserRequest, who: RouteAudience
 
 /** Says whether a user with a role has yet to set up the second factor that the settings ask for. */
 export const needsSecondFactor = (
-  { secondFactors, asksSecondFactor }: Deps,
+  { secondFactors, asksSecondFactor }: SessionChecks,
   { id, roles = [] }: User,
 ): boolean => asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
 
@@ -64,7 +76,7 @@ export const addressOf = ({ ip }: { readonly ip: string | undefined }): string =
   (ip ?? "").replace(/^::ffff:(?=\d+\.)/, "");
 
 function shown<T>(
-  deps: Deps,
+  deps: Core,
   request: BrowserRequest,
   cookie: Cookie,
   find: (id: string) => T | undefined,
@@ -74,13 +86,13 @@ function shown<T>(
 }
 
 /** Adds the browser's token to its requests: an observer has no other proof of the user who sends them. */
-export function askingWith(deps: Deps, request: BrowserRequest): Deps {
+export function askingWith(deps: Core, request: BrowserRequest): Core {
   const token = cookieOf(request, "session");
   return token === undefined ? deps : { ...deps, accounting: shownWith(deps.accounting, token) };
 }
 
 /** Records the visit without delaying the request: if it fails, the next request tries again. */
-function see(deps: Deps, id: string): void {
+function see(deps: Core, id: string): void {
   const by = { kind: "box", name: "api" } as const;
   deps.accounting
     .propose({ name: "see-session", by, hash: id })
@@ -91,7 +103,7 @@ function see(deps: Deps, id: string): void {
  * Says whether a page of this box sent the request: it alone knows the session's own token (and a form of another site cannot send a header
  * at all). Reading needs none.
  */
-export function isOwnPage(deps: Deps, request: FastifyRequest, principal: Principal): boolean {
+export function isOwnPage(deps: Core, request: FastifyRequest, principal: Principal): boolean {
   if (principal.kind !== "person" && principal.kind !== "kiosk") return true;
   if (request.method === "GET") return true;
   const given = request.headers[pageHeader];
@@ -103,7 +115,7 @@ export function isOwnPage(deps: Deps, request: FastifyRequest, principal: Princi
 }
 
 /** Follows from the session, so that it need not be kept; says nothing of the token. */
-export const csrfOf = (deps: Deps, session: string): string => deps.secrets.tokenHash(`csrf ${session}`);
+export const csrfOf = (deps: Core, session: string): string => deps.secrets.tokenHash(`csrf ${session}`);
 
 /** Over TLS the name itself forbids that another port or path of the host sets it. */
 export const cookieName = (cookie: Cookie, overTls: boolean): string =>

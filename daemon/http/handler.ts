@@ -6,8 +6,9 @@ import type { Refusal } from "../domain/refusal.ts";
 import type { BrowserSession, User } from "../domain/user.ts";
 import type { Language } from "../words/index.ts";
 import type { Browser } from "./browsers.ts";
-import type { HandlerInput, HandlerAnswer } from "./route.ts";
-import type { Deps } from "../deps.ts";
+import type { HandlerAnswer, HandlerInput, Route } from "./route.ts";
+import type { Core } from "../core.ts";
+import type { ActSize } from "./approvals/act-size.ts";
 
 export type Call<R> = HandlerInput<R> &
   Caller &
@@ -47,6 +48,61 @@ export type Reply<R> = R extends { readonly lines: true }
     ? FileAnswer
     : HandlerAnswer<R>;
 
-export type Handler<R> = (deps: Deps, call: Call<R>) => Reply<R> | Refusal | Promise<Reply<R> | Refusal>;
+type MaybePromise<T> = T | Promise<T>;
 
-export type Handlers<C> = { readonly [N in keyof C]: Handler<C[N]> };
+/** Handles one route. `Context` is the core, together with the service of the route's feature. */
+export type Handler<R, Context = Core> = (
+  context: Context,
+  call: Call<R>,
+) => MaybePromise<Reply<R> | Refusal>;
+
+/** Functions that the server asks before it runs a handler. The route's entry says which are required. */
+interface Checks<R, Context> {
+  /** The amount of money that the request would move. */
+  readonly amount: (context: Context, call: Call<R>) => MaybePromise<number>;
+  /** Tells whether this request needs a fresh proof. */
+  readonly needsFreshProof: (context: Context, call: Call<R>) => boolean;
+  /** The size of the request, which is compared with the approval rule. undefined: it needs no approval. */
+  readonly measure: (context: Context, call: Call<R>) => MaybePromise<ActSize | undefined>;
+}
+
+type RequiredChecks<R> =
+  | (R extends { readonly freshProof: "large-amounts" } ? "amount" : never)
+  | (R extends { readonly freshProof: "conditional" } ? "needsFreshProof" : never)
+  | (R extends { readonly approval: "when-large" } ? "measure" : never);
+
+/** A plain handler, or for a route that asks for a fresh proof or an approval, a handler with its checks. */
+type HandlerEntry<R, Context> = [RequiredChecks<R>] extends [never]
+  ? Handler<R, Context>
+  : Pick<Checks<R, Context>, RequiredChecks<R>> & { readonly handle: Handler<R, Context> };
+
+export type Handlers<Routes, Context = Core> = {
+  readonly [Name in keyof Routes]: HandlerEntry<Routes[Name], Context>;
+};
+
+/** The entry of any route, as the server runs it. */
+export type Endpoint<Context = Core> = Partial<Checks<Route, Context>> & {
+  readonly handle: Handler<Route, Context>;
+};
+
+/** The handlers of all routes, by the route's name. */
+export type HandlerTable = Readonly<Record<string, object>>;
+
+/** Forgets the types of an entry's own route. This is sound because a handler gets what its route's schemas parsed. */
+export const toEndpoint = <Context = Core>(entry: object): Endpoint<Context> =>
+  (typeof entry === "function" ? { handle: entry } : entry) as Endpoint<Context>;
+
+/** Gives a feature's handlers their service, so that the server only has to pass the core. */
+export function withService<Routes, Service extends object>(
+  handlers: Handlers<Routes, Core & Service>,
+  service: Service,
+): Handlers<Routes> {
+  type Step = (context: Core & Service, call: never) => unknown;
+  const bind = (step: Step) => (core: Core, call: never) => step({ ...service, ...core }, call);
+  const bindAll = (entry: object): object =>
+    typeof entry === "function"
+      ? bind(entry as Step)
+      : Object.fromEntries(Object.entries(entry).map(([name, step]) => [name, bind(step as Step)]));
+  const entries = Object.entries(handlers as HandlerTable).map(([name, entry]) => [name, bindAll(entry)]);
+  return Object.fromEntries(entries) as Handlers<Routes>;
+}

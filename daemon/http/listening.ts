@@ -4,9 +4,9 @@ import { chmod, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import { createServer as createSafeServer } from "node:https";
 import { fastify, type FastifyInstance } from "fastify";
-import type { Tls } from "../features/network/certificates/state.ts";
+import type { Tls } from "../runtime/tls.ts";
 import { Fault } from "../runtime/faults.ts";
-import { pageAddress } from "../features/printers/address.ts";
+import { pageAddress } from "../runtime/addresses.ts";
 
 export interface WebAddress {
   readonly host: string;

@@ -5,7 +5,8 @@ import type { FastifyInstance } from "fastify";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { Fact } from "../accounting.ts";
 import type { UserId } from "../domain/ids.ts";
-import type { Deps } from "../deps.ts";
+import type { Core } from "../core.ts";
+import type { WebApp } from "./web-app.ts";
 
 export const livePath = "/api/v1/live";
 
@@ -38,7 +39,7 @@ interface Connection extends AdmittedListener {
  */
 export function addLive(
   app: FastifyInstance,
-  deps: Deps,
+  deps: Core & Pick<WebApp, "followPrinters">,
   admit: (request: IncomingMessage) => AdmittedListener | number,
 ): void {
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
@@ -72,7 +73,7 @@ export function addLive(
       moved((_, connection) => (ahead.get(connection) ?? Infinity) <= revision && ahead.delete(connection)),
     ),
     // Printers and their stops concern all users.
-    deps.printers.follow(() => moved(() => true)),
+    deps.followPrinters(() => moved(() => true)),
     deps.cutOff.follow(() => moved(() => true)),
   ];
   const beat = (): (() => void) =>

@@ -1,7 +1,6 @@
 // Writes OpenAPI 3.1 from the contract. Its schema language is JSON Schema 2020-12, which zod writes.
 import { z } from "zod";
 import { type Language, say } from "../words/index.ts";
-import { contract } from "../contract.ts";
 import { described } from "./schemas/described.ts";
 import type {
   ApiDocument,
@@ -29,10 +28,14 @@ const description = `Print management on this box. Money is a whole number of te
 \`operator\`: the box's token, or an administrator who is signed in; the \`owner\`, over the box's own socket only.`;
 
 /** `language`: of the summaries of routes and of the notes on their fields. */
-export function openapi(version: string, language: Language = "en"): ApiDocument {
+export function openapi(
+  routes: Readonly<Record<string, Route>>,
+  version: string,
+  language: Language = "en",
+): ApiDocument {
   const paths: Record<string, Partial<Record<Method, Operation>>> = {};
   const components: Components = { Problem: problemSchema };
-  for (const [name, route] of Object.entries<Route>(contract)) {
+  for (const [name, route] of Object.entries(routes)) {
     const [method = "", path = ""] = name.split(" ");
     paths[path] = { ...paths[path], [method.toLowerCase()]: operation(name, route, components, language) };
   }

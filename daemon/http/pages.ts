@@ -3,7 +3,6 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { languageOf, languages } from "../words/index.ts";
-import type { Deps } from "../deps.ts";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { addBuiltFiles } from "./built-files.ts";
 
@@ -59,10 +58,6 @@ const showPage = (reply: FastifyReply, page: Buffer): FastifyReply =>
 
 /** Page to which a box without an administrator leads everybody. */
 export const firstSteps = "/admin";
-
-/** Says whether a box is not set up yet, by its console or by commands: it is unclaimed and has no users. */
-export const isNew = ({ setup, accounting }: Pick<Deps, "setup" | "accounting">): boolean =>
-  setup.isOpen() && accounting.ask({ name: "user-count" }) === 0;
 
 /** Pages that a new box shows beside its first steps: how to trust its certificate. */
 const shownBefore: ReadonlySet<string> = new Set([firstSteps, "/trust"]);

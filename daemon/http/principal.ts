@@ -2,7 +2,7 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import { chmod, mkdir, open, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { actorOfKey, type ApiKey, keyPrefix } from "../domain/api-key.ts";
+import { actorOfKey, type ApiKey, isKeyOver, keyPrefix } from "../domain/api-key.ts";
 import type { TerminalName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { hasPermission, type Permission, scopesHave } from "../domain/permissions.ts";
@@ -12,12 +12,14 @@ import {
   isAdministrator,
   type Lock,
   lockedUntil,
+  seenEveryMs,
   type TryLimit,
   type User,
 } from "../domain/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Random } from "../runtime/random.ts";
 import type { RouteAudience } from "./route.ts";
+import type { Core } from "../core.ts";
 
 export type Principal =
   | { readonly kind: "owner" }
@@ -135,3 +137,15 @@ export class TokenVerifier {
 }
 
 const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
+
+/** Key with this token, where it is in force. Its use is recorded once an hour, without delaying the request. */
+export function keyWith({ accounting, secrets, clock, log }: Core, token: string): ApiKey | undefined {
+  const hash = secrets.tokenHash(token);
+  const key = accounting.ask({ name: "api-keys" }).find((each) => each.hash === hash);
+  if (!key || isKeyOver(key, clock.now())) return undefined;
+  if (clock.now() - (key.seenAt ?? 0) >= seenEveryMs)
+    accounting
+      .propose({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
+      .catch((error) => log.debug("the use of an API key was not recorded", { error }));
+  return key;
+}

@@ -6,10 +6,10 @@ import { isPrinterSeen, isWithin, type Permission, reachOf } from "../domain/per
 import type { User } from "../domain/user.ts";
 import { answerInScope } from "../state/queries.ts";
 import type { OperatorScope } from "../state/queries/query-table.ts";
-import type { Deps } from "../deps.ts";
+import type { Core } from "../core.ts";
 
 /** The same where the permission holds everywhere. */
-export function narrowed(deps: Deps, user: User, permission: Permission): Deps {
+export function narrowed(deps: Core, user: User, permission: Permission): Core {
   const departments = deps.accounting.ask({ name: "units", kind: "department" });
   const headed = departments.flatMap(({ unit }) => (unit.manager === user.id ? [unit.name] : []));
   const reach = reachOf(user, permission, headed);
@@ -34,7 +34,7 @@ const accountingWithin = (accounting: Accounting, scope: OperatorScope): Account
 });
 
 /** Names every member instead of spreading `books`, so that a new search does not compile until it is here. */
-function booksWithin({ accounting, books }: Deps, { reach, includesUser }: OperatorScope): Deps["books"] {
+function booksWithin({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
   const isSeen = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
   const users = (): readonly UserId[] => accounting.ask({ name: "people-within", reach });
   // A department's past is its own: it keeps the pages of those who left, and has none that others brought along.

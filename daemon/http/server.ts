@@ -7,69 +7,12 @@ import { defined } from "../domain/defined.ts";
 import type { CommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { othersTurn } from "../runtime/turn.ts";
-import type { Language } from "../words/index.ts";
 import type { Permission } from "../domain/permissions.ts";
 import type { PathParams, Route, RouteAudience } from "./route.ts";
-import { type Contract, contract, type RouteName } from "../contract.ts";
-import type { Deps } from "../deps.ts";
-import { driverHandlers } from "../features/printers/handlers/drivers.ts";
-import type { Call, FileAnswer, Handler, Handlers } from "./handler.ts";
-import { clusterHandlers } from "../features/cluster/handlers/cluster.ts";
-import { delegationHandlers } from "../features/people/handlers/delegations.ts";
-import { discoveryHandlers } from "../features/printers/handlers/discovery.ts";
-import { debtHandlers } from "../features/credit/handlers/debts.ts";
-import { givenBackHandlers } from "../features/credit/handlers/given-back.ts";
-import { guestHandlers } from "../features/people/handlers/guests.ts";
-import { importHandlers } from "../features/directories/handlers/imports.ts";
-import { printOfferHandlers } from "../features/print-servers/handlers/print-offers.ts";
-import { printServerHandlers } from "../features/print-servers/handlers/print-servers.ts";
-import { sourceHandlers } from "../features/directories/handlers/sources.ts";
-import { apiKeyHandlers } from "../features/integrations/handlers/api-keys.ts";
-import { approvalHandlers } from "../features/integrations/handlers/approvals.ts";
-import { schoolYearHandlers } from "../features/directories/handlers/school-year.ts";
-import { aboutHandlers } from "../features/system/handlers/about.ts";
-import { actHandlers } from "../features/jobs/handlers/acts.ts";
-import { entryHandlers } from "../features/credit/handlers/entries.ts";
-import { receiptHandlers } from "../features/credit/handlers/receipts.ts";
-import { bookMistakeHandlers } from "../features/credit/handlers/book-mistakes.ts";
-import { copierHandlers } from "../features/copiers/handlers/copiers.ts";
-import { orderHandlers } from "../features/print-room/handlers/orders.ts";
-import { scanHandlers } from "../features/scans/handlers/scans.ts";
-import { overviewHandlers } from "../features/reports/handlers/overview.ts";
+import { type Call, type FileAnswer, toEndpoint } from "./handler.ts";
 import { askingWith, browserOf, isOwnPage } from "./browsers.ts";
-import { certificateHandlers } from "../features/network/handlers/certificate.ts";
-import { firstRunHandlers } from "../features/system/handlers/first-run.ts";
-import { jobFieldHandlers } from "../features/jobs/handlers/job-fields.ts";
-import { jobHandlers } from "../features/jobs/handlers/jobs.ts";
-import { kioskHandlers } from "../features/terminals/handlers/kiosk.ts";
-import { ledgerHandlers } from "../features/credit/handlers/ledger.ts";
-import { heldBack } from "./large-acts.ts";
-import { logHandlers } from "../features/system/handlers/log.ts";
-import { mailHandlers } from "../features/notifications/handlers/mail.ts";
-import { myHandlers } from "../features/people/handlers/me.ts";
-import { myAddressHandlers } from "../features/printers/handlers/my-addresses.ts";
-import { myCloudHandlers } from "../features/jobs/handlers/my-clouds.ts";
-import { myCardHandlers } from "../features/people/handlers/my-cards.ts";
-import { myHistoryHandlers } from "../features/credit/handlers/my-history.ts";
-import { myMessageHandlers } from "../features/notifications/handlers/my-messages.ts";
-import { myJobHandlers } from "../features/jobs/handlers/my-jobs.ts";
-import { networkHandlers } from "../features/network/handlers/network.ts";
-import { placeHandlers } from "../features/system/handlers/place.ts";
-import { grantHandlers } from "../features/credit/handlers/grants.ts";
-import { limitHandlers } from "../features/limits/handlers/limits.ts";
-import { paymentHandlers } from "../features/payments/handlers/payments.ts";
-import { priceHandlers } from "../features/printers/handlers/prices.ts";
-import { budgetHandlers } from "../features/limits/handlers/budgets.ts";
-import { pushHandlers } from "../features/notifications/handlers/push.ts";
-import { reportFileHandlers } from "../features/reports/handlers/report-files.ts";
-import { nightlyBackupHandlers } from "../features/backup/handlers/nightly-backup.ts";
-import { reportMailHandlers } from "../features/reports/handlers/report-mails.ts";
-import { reportHandlers } from "../features/reports/handlers/reports.ts";
+import { heldBack } from "./approvals/hold-back.ts";
 import { actorOf, may, type Principal } from "./principal.ts";
-import { firstSteps, isNew } from "./pages.ts";
-import { privacyHandlers } from "../features/privacy/handlers/privacy.ts";
-import { paperHandlers } from "../features/privacy/handlers/papers.ts";
-import { printerHandlers } from "../features/printers/handlers/printers.ts";
 import {
   doorProblem,
   faultProblem,
@@ -78,109 +21,11 @@ import {
   problemType,
   refusalProblem,
 } from "./problems.ts";
-import { queueHandlers } from "../features/printers/handlers/queues.ts";
 import { narrowed } from "./scope.ts";
-import { registrationHandlers } from "../features/people/handlers/registration.ts";
-import { restoreHandlers } from "../features/backup/handlers/restore.ts";
-import { diskHandlers } from "../features/system/handlers/disk.ts";
-import { updateHandlers } from "../features/system/handlers/updates.ts";
-import { sessionHandlers } from "../features/sign-in/handlers/session.ts";
-import { secondFactorHandlers } from "../features/sign-in/handlers/second-factor.ts";
-import { settingsHandlers } from "../features/system/handlers/settings.ts";
-import { setupHandlers } from "../features/sign-in/handlers/setup.ts";
-import { signInServiceHandlers } from "../features/sign-in/handlers/sign-in-services.ts";
-import { coinHandlers } from "../features/tills/handlers/coins.ts";
-import { simulationHandlers } from "../features/terminals/handlers/simulation.ts";
-import { boxHandlers } from "../features/system/handlers/status.ts";
-import { invitationHandlers } from "../features/cluster/handlers/invitations.ts";
-import { readerHandlers } from "../features/terminals/handlers/readers.ts";
-import { terminalHandlers } from "../features/terminals/handlers/terminals.ts";
-import { tillHandlers } from "../features/tills/handlers/tills.ts";
-import { timelineHandlers } from "../features/reports/handlers/timeline.ts";
-import { unitHandlers } from "../features/people/handlers/units.ts";
-import { userHandlers } from "../features/people/handlers/users.ts";
-import { visitHandlers } from "../features/people/handlers/visits.ts";
-import { voucherHandlers } from "../features/vouchers/handlers/vouchers.ts";
-import { webhookHandlers } from "../features/integrations/handlers/webhooks.ts";
-
-export const handlers: Handlers<Contract> = {
-  ...userHandlers,
-  ...unitHandlers,
-  ...guestHandlers,
-  ...timelineHandlers,
-  ...actHandlers,
-  ...overviewHandlers,
-  ...entryHandlers,
-  ...receiptHandlers,
-  ...bookMistakeHandlers,
-  ...paymentHandlers,
-  ...givenBackHandlers,
-  ...debtHandlers,
-  ...orderHandlers,
-  ...copierHandlers,
-  ...scanHandlers,
-  ...tillHandlers,
-  ...voucherHandlers,
-  ...printerHandlers,
-  ...discoveryHandlers,
-  ...importHandlers,
-  ...printServerHandlers,
-  ...driverHandlers,
-  ...printOfferHandlers,
-  ...sourceHandlers,
-  ...privacyHandlers,
-  ...paperHandlers,
-  ...networkHandlers,
-  ...queueHandlers,
-  ...priceHandlers,
-  ...reportHandlers,
-  ...nightlyBackupHandlers,
-  ...reportMailHandlers,
-  ...grantHandlers,
-  ...reportFileHandlers,
-  ...pushHandlers,
-  ...budgetHandlers,
-  ...limitHandlers,
-  ...terminalHandlers,
-  ...readerHandlers,
-  ...invitationHandlers,
-  ...jobHandlers,
-  ...jobFieldHandlers,
-  ...ledgerHandlers,
-  ...boxHandlers,
-  ...aboutHandlers,
-  ...apiKeyHandlers,
-  ...approvalHandlers,
-  ...schoolYearHandlers,
-  ...webhookHandlers,
-  ...restoreHandlers,
-  ...updateHandlers,
-  ...diskHandlers,
-  ...settingsHandlers,
-  ...mailHandlers,
-  ...logHandlers,
-  ...sessionHandlers,
-  ...signInServiceHandlers,
-  ...secondFactorHandlers,
-  ...registrationHandlers,
-  ...visitHandlers,
-  ...setupHandlers,
-  ...firstRunHandlers,
-  ...placeHandlers,
-  ...myHandlers,
-  ...myAddressHandlers,
-  ...myCardHandlers,
-  ...myCloudHandlers,
-  ...myHistoryHandlers,
-  ...myJobHandlers,
-  ...myMessageHandlers,
-  ...delegationHandlers,
-  ...kioskHandlers,
-  ...coinHandlers,
-  ...simulationHandlers,
-  ...certificateHandlers,
-  ...clusterHandlers,
-};
+import type { Core } from "../core.ts";
+import type { LanguageOfRequest, WebApp } from "./web-app.ts";
+import { firstSteps } from "./pages.ts";
+import { refuseWithoutProof } from "./fresh-proof.ts";
 
 /** The largest body is a list of printers: documents do not come this way. */
 const bodyLimit = 64 * 1024;
@@ -201,7 +46,6 @@ export type Authorize = (
   reply: FastifyReply,
   who: RouteAudience,
 ) => Principal | Problem;
-export type LanguageOfRequest = (request: FastifyRequest) => Language;
 
 /** The contract's schemas check input and write answers. Without these, fastify loads compilers of its own, a hundred modules, at each start. */
 const noCompiler = (): never => {
@@ -212,7 +56,12 @@ const schemaController = {
 };
 
 /** Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as problem documents. */
-export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOfRequest): FastifyInstance {
+export function buildServer(
+  deps: Core,
+  web: WebApp,
+  admit: Authorize,
+  languageOf: LanguageOfRequest,
+): FastifyInstance {
   const app = fastify({
     logger: false,
     bodyLimit,
@@ -224,7 +73,7 @@ export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOf
   });
   app.setNotFoundHandler((request, reply) => {
     const isPage = request.method === "GET" && (request.headers.accept ?? "").includes("text/html");
-    if (isPage && isNew(deps)) return reply.redirect(firstSteps);
+    if (isPage && web.isNew()) return reply.redirect(firstSteps);
     return tell(reply, doorProblem(languageOf(request), "no-such-route"));
   });
   app.setErrorHandler((error: Error & { statusCode?: number; code?: string }, request, reply) => {
@@ -261,32 +110,34 @@ export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOf
       "x-frame-options": "DENY",
     });
   });
-  const all = (Object.keys(contract) as RouteName[]).map((name): [RouteName, Route] => [
-    name,
-    contract[name],
-  ]);
-  for (const [name, route] of all) if (!route.document) mount(app, name, deps, admit, languageOf);
+  const all = Object.entries(web.routes);
+  const parts = { deps, web, admit, languageOf };
+  for (const [name, route] of all) if (!route.document) mount(app, name, route, parts);
   app.register(async (scope) => {
     // The client's media type is ignored: the box looks for itself.
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser("*", (_request, _payload, done) => done(null));
-    for (const [name, route] of all) if (route.document) mount(scope, name, deps, admit, languageOf);
+    for (const [name, route] of all) if (route.document) mount(scope, name, route, parts);
   });
   return app;
 }
 
+interface ServerParts {
+  readonly deps: Core;
+  readonly web: WebApp;
+  readonly admit: Authorize;
+  readonly languageOf: LanguageOfRequest;
+}
+
 function mount(
   app: FastifyInstance,
-  name: RouteName,
-  deps: Deps,
-  admit: Authorize,
-  languageOf: LanguageOfRequest,
+  name: string,
+  route: Route,
+  { deps, web, admit, languageOf }: ServerParts,
 ): void {
   const [method = "", path = ""] = name.split(" ");
-  // The one place where the types of all routes meet: the handler of a route takes what that route's schemas gave.
-  const route: Route = contract[name];
   const permissionOf = ({ params }: FastifyRequest) => requiredPermission(route, params as PathParams);
-  const handle = handlers[name] as unknown as Handler<Route>;
+  const endpoint = toEndpoint(web.handlers[name]!);
   const callers = new WeakMap<FastifyRequest, Principal>();
   app.route({
     method,
@@ -333,8 +184,11 @@ function mount(
           : showing;
       const given = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       await deps.catchUp();
-      const held = await heldBack(asked, name, given);
-      const answer = isRefusal(held) ? held : await handle(asked, held);
+      const held = await heldBack(asked, name, endpoint, given);
+      const answer = isRefusal(held)
+        ? held
+        : ((await refuseWithoutProof(asked, web.sessions, endpoint, held)) ??
+          (await endpoint.handle(asked, held)));
       if (isRefusal(answer)) return tell(reply, refusalProblem(language, answer, deps));
       if (route.file) return keep(reply, answer as FileAnswer);
       if (route.lines) return stream(reply, answer as Iterable<string>, gone.signal);
@@ -344,7 +198,7 @@ function mount(
 }
 
 /** Requests with the proof of who sends them: an observer has no other. */
-function shownBy(deps: Deps, principal: Principal, request: FastifyRequest): Deps {
+function shownBy(deps: Core, principal: Principal, request: FastifyRequest): Core {
   if (principal.kind === "key") return { ...deps, accounting: shownWith(deps.accounting, principal.token) };
   return principal.kind === "person" ? askingWith(deps, request) : deps;
 }
@@ -385,14 +239,14 @@ function themselves(principal: Principal): object {
 }
 
 /** Small bodies that dawdle are attacks on the number of connections. */
-function limitBody({ clock }: Deps, request: FastifyRequest): void {
+function limitBody({ clock }: Core, request: FastifyRequest): void {
   if (request.raw.complete || request.method === "GET") return;
   const stop = clock.after(bodyTimeoutMs, () => request.raw.destroy());
   request.raw.once("close", stop).once("end", stop);
 }
 
 /** The body as it comes; a client that falls silent is given up, so that its place in the spool is free again. */
-function documentOf({ clock }: Deps, { raw }: FastifyRequest): AsyncIterable<Uint8Array> {
+function documentOf({ clock }: Core, { raw }: FastifyRequest): AsyncIterable<Uint8Array> {
   let stop = (): void => undefined;
   const listen = (): void => {
     stop();

@@ -1,16 +1,18 @@
 // Backups of a box of tests: empty, and unsigned.
 import { Readable } from "node:stream";
 import { tmpdir } from "node:os";
-import type { Deps } from "../../daemon/deps.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { BoxParts } from "./api-parts.ts";
 
-export const backupsOfNobody: Pick<Deps, "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"> = {
+export const backupsOfNobody: Pick<
+  BoxParts,
+  "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"
+> = {
   data: tmpdir(),
   backup: async (file) => ({ bytes: file.length, authority: "AB:CD", journals: [] }),
   takeBackup: async (passphrase) =>
     Readable.from([`sealed under ${passphrase.length} letters`], { objectMode: false }),
   nightlyBackups: {
-    start: () => ({ soon: async () => undefined, stop: async () => undefined }),
     runDue: async () => undefined,
     run: async () => undefined,
   },

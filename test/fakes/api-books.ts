@@ -1,5 +1,4 @@
 // Ledger for tests of the API: read from the rows a state in memory left, without a file.
-import type { Deps } from "../../daemon/deps.ts";
 import { approvalOf, type CommandId, isAllReversals, refundOf, rowId } from "../../daemon/domain/ids.ts";
 import { BookReview } from "../../daemon/books/index.ts";
 import { listVat } from "../../daemon/domain/vat.ts";
@@ -16,14 +15,15 @@ import { tryRule } from "../../daemon/domain/rule-trial.ts";
 import type { RecordParts } from "../../daemon/features/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
 import { explainedBy } from "../../daemon/domain/unexplained-pages.ts";
+import type { BoxParts } from "./api-parts.ts";
 
-export function fakeBooks(world: World, readers: Set<(revision: number) => void>): Deps["books"] {
+export function fakeBooks(world: World, readers: Set<(revision: number) => void>): BoxParts["books"] {
   const jobRows = (): JobRow[] => world.rows.filter((row): row is JobRow => row.kind === "job");
-  const isLookedAt: Deps["books"]["isLookedAt"] = (job, reservation) =>
+  const isLookedAt: BoxParts["books"]["isLookedAt"] = (job, reservation) =>
     world.rows.some(
       ({ id }) => id === rowId(approvalOf(job), 0) || (reservation && id === rowId(refundOf(reservation), 0)),
     );
-  const entry: Deps["books"]["entry"] = (id) => {
+  const entry: BoxParts["books"]["entry"] = (id) => {
     const seq = world.rows.findIndex((row) => row.id === id);
     const row = world.rows[seq];
     return row && isMoneyRow(row) ? { seq: seq + 1, row } : undefined;

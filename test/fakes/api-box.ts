@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { Clouds } from "../../daemon/features/jobs/clouds/clouds.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting, Fact } from "../../daemon/accounting.ts";
-import type { BoxStatus, Deps } from "../../daemon/deps.ts";
+import type { BoxStatus } from "../../daemon/features/system/status.ts";
 import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
 import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
 import { pack, plainTicket } from "../../daemon/domain/document.ts";
@@ -53,12 +53,14 @@ import { mailOf } from "./api-mail.ts";
 import { noScans } from "./api-scans.ts";
 import { typedInto } from "./api-terminals.ts";
 import { noCertificates } from "./certificates.ts";
+import type { BoxParts } from "./api-parts.ts";
+import { signInAtVoters } from "../../daemon/features/sign-in/remote-sign-in.ts";
 
 /** Condition of a printer that a test names by a plain text. */
 export type PlayedCondition = Omit<PrinterCondition, "name"> & { readonly name: string };
 
 export interface FakeBox {
-  readonly deps: Deps;
+  readonly deps: BoxParts;
   readonly world: World;
   readonly conditions: Map<string, PlayedCondition>;
   /** By device. */
@@ -140,7 +142,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
     printsAtOnce: true,
     cameOut: 0,
-    deps: undefined as unknown as Deps,
+    deps: undefined as unknown as BoxParts,
     hold: (title, user, more = {}) => {
       const id = uuidv7(clock.now(), systemRandom) as JobId;
       const job: Job = {
@@ -248,7 +250,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     secrets: { ...seals, mac: macOf, tokenHash },
   };
 
-  const secrets: Deps["secrets"] = {
+  const secrets: BoxParts["secrets"] = {
     cardIndex,
     cardIndexes: numbers.cardIndexes,
     codeIndex,
@@ -266,7 +268,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     log,
     box,
   });
-  fake.config = config;
+  fake.config = Object.assign(config, { language: "en", box: { name: "corridor" } });
   const importRecords = new ImportRecords(join(tmpdir(), `quoin-imports-${process.pid}`));
   const noPins = { add: () => undefined, takeBack: async () => new Map() };
   const ledger = {
@@ -282,7 +284,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     records: importRecords,
   };
   const importer = new PeopleImporter({ ...imports, ...ledger, currency: "EUR" });
-  const deps: Deps = {
+  const deps: BoxParts = {
     box,
     accounting,
     clock,
@@ -295,11 +297,17 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     away: () => undefined,
     zoneOfQueues: () => "",
     checkZone: async () => [{ problem: "silent" }],
-    documentBytes: 2 ** 31,
     documentFormats: ["application/pdf"],
-    paper: { sheetsPerTree: 8333, source: "Conservatree" },
     zone: "Europe/Paris",
-    language: "en",
+    config,
+    version: "0.1.0",
+    startedAt: clock.now(),
+    addresses: () => ({
+      ipp: "ipp://127.0.0.1:8631/ipp/print",
+      http: "http://127.0.0.1:8080",
+      ...fake.status,
+    }),
+    voterSignIn: signInAtVoters(undefined),
     signIn: {
       byPassword: async (login, password) => {
         const user = accounting.ask({ name: "user-by-name", typed: login });
@@ -455,6 +463,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
           state: "unknown",
           reasons: [],
         },
+      conditions: () => fake.status.printers ?? ([...fake.conditions.values()] as PrinterCondition[]),
       counted: (device) => fake.counted.get(device),
       refuses: () => undefined,
       probe: async (printer) => {

@@ -1,6 +1,6 @@
 // The cluster of a box that works alone, for tests of the API.
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { Cluster } from "../../daemon/deps.ts";
+import type { Cluster } from "../../daemon/boxes/boxes-service.ts";
 import { clusterView } from "../../daemon/boxes/view.ts";
 import { zero } from "../../daemon/domain/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
@@ -9,8 +9,6 @@ import { box } from "../daemon/state/world.ts";
 export function aloneCluster(accounting: Pick<Accounting, "ask">): Cluster {
   const none = async () => refuse("cluster-none");
   return {
-    signIn: async () => undefined,
-    checkAnswer: async () => undefined,
     storage: () => [],
     view: async (language) =>
       clusterView({

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Config, type LayeredConfig, loadLayers } from "../../config/index.ts";
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { Deps } from "../../daemon/deps.ts";
 import type { BoxId } from "../../daemon/domain/ids.ts";
 import { Mailer } from "../../daemon/runtime/mail/mailer.ts";
 import { Registration } from "../../daemon/features/people/registration.ts";
@@ -12,10 +11,11 @@ import { Visits } from "../../daemon/features/people/visits.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
 import { systemRandom as random, uuidv7 } from "../../daemon/runtime/random.ts";
+import type { BoxParts } from "./api-parts.ts";
 
 interface MailParts {
   readonly accounting: Accounting;
-  readonly secrets: Deps["secrets"] & Pick<Secrets, "codeIndexes">;
+  readonly secrets: BoxParts["secrets"] & Pick<Secrets, "codeIndexes">;
   readonly clock: Clock;
   readonly log: Log;
   readonly box: BoxId;
@@ -23,7 +23,7 @@ interface MailParts {
 
 export function mailOf(
   parts: MailParts,
-): Pick<Deps, "mailer" | "registration" | "visits"> & { readonly config: Config } {
+): Pick<BoxParts, "mailer" | "registration" | "visits"> & { readonly config: Config } {
   const { config } = loadLayers([]) as LayeredConfig;
   const mailer = new Mailer({
     ...parts,

@@ -1,11 +1,11 @@
 // Scans of a box that has none.
-import type { ScanService } from "../../daemon/deps.ts";
+import type { Scanning } from "../../daemon/features/scans/start-scans.ts";
 import type { ScanId } from "../../daemon/domain/ids.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 
 const none = (id: ScanId) => Promise.resolve(refuse("no-such-thing", { kind: "scan", name: id }));
 
-export const noScans: ScanService = {
+export const noScans: Scanning = {
   all: () => [],
   targets: () => ["portal"],
   assign: none,

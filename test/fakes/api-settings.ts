@@ -1,9 +1,9 @@
 // Settings of a box for tests of the API: the real ones, with no file behind them.
 import { type LayeredConfig, loadLayers } from "../../config/index.ts";
-import type { Deps } from "../../daemon/deps.ts";
 import { BoxSettings } from "../../daemon/settings.ts";
+import type { BoxParts } from "./api-parts.ts";
 
-export const settingsOfNobody: Pick<Deps, "settings" | "restart" | "kept"> = {
+export const settingsOfNobody: Pick<BoxParts, "settings" | "restart" | "kept"> = {
   settings: new BoxSettings(
     { data: "nowhere", flags: {}, judge: () => [] },
     loadLayers([]) as LayeredConfig,

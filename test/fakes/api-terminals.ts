@@ -1,6 +1,6 @@
 // Terminals for tests of the API: every one shows what was typed, and remembers it.
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { Terminals } from "../../daemon/deps.ts";
+import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 
 export function typedInto(typed: string[], accounting: Pick<Accounting, "ask">): Terminals {

@@ -1,8 +1,8 @@
 // The certificates of a box that speaks no TLS; a test puts others in their place.
-import type { Deps } from "../../daemon/deps.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { BoxParts } from "./api-parts.ts";
 
-export const noCertificates = (): Deps["certificates"] => ({
+export const noCertificates = (): BoxParts["certificates"] => ({
   state: () => ({ source: "own", names: [], local: "quoin-00ff.local", lost: false }),
   authority: () => undefined,
   knows: () => false,

@@ -1,11 +1,11 @@
 // A site for boxes of tests: no printer announces itself, the network cannot be changed, and the clock is right.
-import type { Deps } from "../../daemon/deps.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
+import type { BoxParts } from "./api-parts.ts";
 
 export const standingStill = (
   clock: Clock,
 ): Pick<
-  Deps,
+  BoxParts,
   "discovery" | "network" | "time" | "firstRun" | "place" | "testDocument" | "updates" | "diskKey"
 > => ({
   place: { moneyMoved: () => false, change: async () => ({ restarts: false }) },

@@ -6,6 +6,7 @@ import { configSchema } from "../../config/schema.ts";
 import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
 import { openapi } from "../../daemon/http/openapi.ts";
 import { helpPage, wordsOf } from "../manual/commands.ts";
+import { contract } from "../../daemon/contract.ts";
 
 export interface Interface {
   readonly api: Pick<ApiDocument, "paths" | "components">;
@@ -15,7 +16,7 @@ export interface Interface {
 }
 
 export async function currentInterface(): Promise<Interface> {
-  const { paths, components } = openapi("");
+  const { paths, components } = openapi(contract, "");
   // A section that is left out has its defaults, and is listed as required all the same.
   const { required: _sections, ...settings } = z.toJSONSchema(configSchema, {
     io: "input",

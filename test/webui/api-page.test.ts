@@ -11,8 +11,9 @@ import { exampleOf } from "../../webui/admin/integrations/api-reference/example.
 import { type Call, callsBySubject, range } from "../../webui/admin/integrations/api-reference/reading.ts";
 import { browser, furnished } from "../daemon/http/asking.ts";
 import { needs } from "../setup/tools.ts";
+import { contract } from "../../daemon/contract.ts";
 
-const document = JSON.parse(JSON.stringify(openapi("0.1.0"))) as ApiDocument;
+const document = JSON.parse(JSON.stringify(openapi(contract, "0.1.0"))) as ApiDocument;
 const all = callsBySubject(document, "", () => "").flatMap(({ calls }) => calls);
 
 function callOf(name: string): Call {
@@ -21,7 +22,7 @@ function callOf(name: string): Call {
   return found;
 }
 
-const french = openapi("0.1.0", "fr");
+const french = openapi(contract, "0.1.0", "fr");
 
 /** Notes on the fields of all requests and answers, in the order of the description. */
 function listNotes(description: ApiDocument): string[] {

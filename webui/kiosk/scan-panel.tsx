@@ -4,7 +4,7 @@ import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/ic
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
-import type { KioskScanView } from "../../daemon/features/scans/routes/scans.ts";
+import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";

@@ -1,7 +1,7 @@
 // Account and credit: what is left to print for, what was used, and what a person may change of their own; folded, so that all fits a phone.
 import { Button, Skeleton, Stack, Title } from "@mantine/core";
 import { IconLogout } from "@tabler/icons-react";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { useSession, useSignOut } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Browsers } from "./browsers.tsx";

@@ -1,6 +1,6 @@
 // Credit that a user can still spend.
 import { Card, Group, Skeleton, Text } from "@mantine/core";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { CreditParts } from "../shared/credit-parts.tsx";
 import { useWords } from "../shared/words.tsx";
 

@@ -17,7 +17,7 @@ import { IconDownload, IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useInfiniteQuery, useMutation } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link, useSearchParams } from "wouter";
-import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/credit/routes/my-history.ts";
+import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
 import { ask } from "../shared/api.ts";
 import { download } from "../shared/download.ts";

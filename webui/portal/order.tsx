@@ -13,7 +13,7 @@ import {
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import type { MyOrderView } from "../../daemon/features/print-room/routes/orders.ts";
+import type { MyOrderView } from "../../daemon/features/print-room/routes.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
 import { State, ProblemNotice } from "../shared/states.tsx";

@@ -4,7 +4,7 @@ import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { ask } from "../shared/api.ts";
 import { HelpButton } from "../shared/help.tsx";
 import { lazySection } from "../shared/lazy-section.tsx";

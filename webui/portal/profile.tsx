@@ -2,7 +2,7 @@
 import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { ask } from "../shared/api.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { ProblemNotice } from "../shared/states.tsx";

@@ -4,7 +4,7 @@ import { IconDownload, IconFolder, IconMail, IconScan } from "@tabler/icons-reac
 import { useQuery } from "@tanstack/react-query";
 import type { Contract } from "../../daemon/contract.ts";
 import type { ClientAnswer } from "../../daemon/http/route.ts";
-import type { ScanView } from "../../daemon/features/scans/routes/scans.ts";
+import type { ScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useAct } from "../shared/act.ts";
 import { address, ask } from "../shared/api.ts";

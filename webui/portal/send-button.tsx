@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ChangeEvent, type ReactNode, useRef } from "react";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { useWords } from "../shared/words.tsx";
 import { add } from "./sending.ts";
 

@@ -1,5 +1,5 @@
 // Writes a user's whole account, or all their prints, to a file.
-import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/credit/routes/my-history.ts";
+import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
 import { reviewSentence, stoppedSentence } from "../../daemon/words/reasons.ts";
 import { ask } from "../shared/api.ts";
 import { type Cell, csvOf } from "../shared/csv.ts";

@@ -2,7 +2,7 @@
 import { Anchor, Button, Card, Center, FileButton, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import type { SessionView } from "../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { ask } from "../shared/api.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { Mark } from "../shared/mark.tsx";

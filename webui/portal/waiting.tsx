@@ -2,7 +2,7 @@
 import { Card, Checkbox, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { ask } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { Lost, ProblemNotice } from "../shared/states.tsx";

@@ -1,6 +1,6 @@
 // Parts of a person's credit: their own money or their debt, and free credit with its last day. Nothing is shown where all of it is their own.
 import { Text } from "@mantine/core";
-import type { MeView } from "../../daemon/features/people/routes/people.ts";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { useWords } from "./words.tsx";
 

@@ -1,7 +1,7 @@
 // Delegations of one user: the people who may print their documents, whose they may print, and a form for another one.
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { DelegationsView } from "../../daemon/features/people/routes/delegations.ts";
+import type { DelegationsView } from "../../daemon/features/jobs/routes/delegations.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { useAct } from "./act.ts";
 import { ProblemNotice } from "./states.tsx";

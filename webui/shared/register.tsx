@@ -2,7 +2,7 @@
 import { Anchor, Button, Center, Group, Modal, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { SessionView } from "../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { ask } from "./api.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";

@@ -12,7 +12,7 @@ import {
   useRef,
   useState,
 } from "react";
-import type { SessionView } from "../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { ask, Problem, keepWord } from "./api.ts";
 import { useLive } from "./live.ts";
 import { CutOffNotice } from "./cut-off-notice.tsx";

@@ -2,7 +2,7 @@
 import { Anchor, Button, Center, Loader, Stack, TextInput, Title } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
-import type { SessionView } from "../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { ask, Problem } from "./api.ts";
 import { restoreWanted, takeArrival } from "./arrival.ts";
 import { defined } from "./defined.ts";

@@ -14,7 +14,7 @@ import {
 import { IconCircleCheck, IconDoorExit } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import type { SessionView } from "../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { ask, Problem } from "./api.ts";
 import { HelpLink } from "./help.tsx";
 import { lazyComponent } from "./lazy-component.tsx";

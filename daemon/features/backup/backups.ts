@@ -5,18 +5,18 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import type { Accounting } from "../../accounting.ts";
-import type { Deps } from "../../deps.ts";
 import type { BackupResult } from "./backup-file.ts";
 import { NightlyBackups, type NightlyBackupsParts } from "./nightly-backups.ts";
 import { rememberBackup } from "../privacy/backup-files.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
+import type { BackupContext } from "./service.ts";
 
 /** File of a download in the data directory, while it is made; a crash leaves at most one. */
 const takenName = "taken.backup";
 
-interface Parts extends Pick<Deps, "data" | "log"> {
-  readonly clock: Pick<Deps["clock"], "now">;
-  readonly backup: Deps["backup"];
+interface Parts extends Pick<BackupContext, "data" | "log"> {
+  readonly clock: Pick<BackupContext["clock"], "now">;
+  readonly backup: BackupContext["backup"];
   readonly accounting: Pick<Accounting, "ask" | "propose">;
 }
 
@@ -24,9 +24,13 @@ interface Parts extends Pick<Deps, "data" | "log"> {
 const boxesAtOnce = 200;
 
 /** Backups for the API: into a file, which is recorded, or to download, one at a time. */
-export function backupsOf({ data, backup, ...parts }: Parts): Pick<Deps, "data" | "backup" | "takeBackup"> {
+export function backupsOf({
+  data,
+  backup,
+  ...parts
+}: Parts): Pick<BackupContext, "data" | "backup" | "takeBackup"> {
   let isUnderWay = false;
-  const takeBackup: Deps["takeBackup"] = async (passphrase, signal) => {
+  const takeBackup: BackupContext["takeBackup"] = async (passphrase, signal) => {
     if (isUnderWay) return refuse("backup-under-way");
     isUnderWay = true;
     try {

@@ -2,7 +2,7 @@
 // force by a restart.
 import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
-import type { Restores } from "../../deps.ts";
+
 import type { RestoreView } from "./routes/restore.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Books, Keeper } from "../../books/index.ts";
@@ -21,6 +21,7 @@ import {
   type RestoreState,
   UnusableBackup,
 } from "./restore/restore.ts";
+import type { Actor } from "../../domain/ledger.ts";
 
 export interface RestoreParts {
   readonly data: string;
@@ -210,4 +211,20 @@ async function lostOf(
     }
   }
   return { ...lost, ...defined({ since }) };
+}
+
+/** A backup that is to take the place of the box's data (adapters/restores.ts). */
+export interface Restores {
+  /** Reason why the last restore failed, in the system's own words: the former data is in force. */
+  readonly failure: string | undefined;
+  brought(): Promise<RestoreView | undefined>;
+  /** Verified beside the data, which is not touched. Another one takes its place. */
+  take(document: AsyncIterable<Uint8Array>, passphrase?: string): Promise<RestoreView | Refusal>;
+  discard(): Promise<Refusal | undefined>;
+  /** `name`: what was typed for that of this box. The box starts with it a moment after the answer. */
+  begin(asked: {
+    readonly id: string;
+    readonly name: string;
+    readonly by: Actor;
+  }): Promise<Refusal | undefined>;
 }

@@ -14,9 +14,8 @@ import {
 } from "../../domain/refund.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { JobMoney, jobRoutes } from "../jobs/routes/jobs.ts";
-import type { Deps } from "../../deps.ts";
 import type { Call } from "../../http/handler.ts";
-import { asksProof } from "../sign-in/handlers/session.ts";
+import type { Core } from "../../core.ts";
 
 export interface JobCharge extends ChargeRows {
   readonly id: ReservationId;
@@ -25,13 +24,13 @@ export interface JobCharge extends ChargeRows {
 }
 
 /** Row of the refund of a charge. */
-export function refundRowOf({ books }: Pick<Deps, "books">, id: ReservationId): MoneyRow | undefined {
+export function refundRowOf({ books }: Pick<Core, "books">, id: ReservationId): MoneyRow | undefined {
   const row = books.entry(rowId(refundOf(id), 0))?.row;
   return row?.kind === "refund" ? row : undefined;
 }
 
 /** Charges of a job, that of its own row first. It has several where a cut-off box printed it, too; one without money where it was free. */
-export function chargesOfJob(deps: Pick<Deps, "books">, ending: JobRow): readonly JobCharge[] {
+export function chargesOfJob(deps: Pick<Core, "books">, ending: JobRow): readonly JobCharge[] {
   const own = chargeIdOf(ending);
   const charges = deps.books
     .chargesOfJob(ending.job)
@@ -58,7 +57,7 @@ function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundableP
 }
 
 /** Charge of a job, with what was refunded and what can be. */
-export function moneyOf(deps: Pick<Deps, "books">, ending: JobRow | undefined): JobMoney {
+export function moneyOf(deps: Pick<Core, "books">, ending: JobRow | undefined): JobMoney {
   const charges = ending ? chargesOfJob(deps, ending) : [];
   const lines = charges[0]?.charge?.lines;
   const refunds = charges.flatMap(({ refund }) => refund ?? []);
@@ -75,30 +74,33 @@ export function moneyOf(deps: Pick<Deps, "books">, ending: JobRow | undefined): 
   };
 }
 
-type RefundCall = Pick<Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>, "body" | "session"> & {
-  readonly by: Actor;
-};
+type RefundBody = Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>["body"];
 
-/** Refunds a job for an operator. `name`: the job as the request named it. */
-export async function refundJob(
-  deps: Deps,
-  id: JobId,
-  name: string | number,
-  { body, by, session }: RefundCall,
-) {
+/** Finds the charge of an ended job that an operator wants to refund, and how much of it. undefined: there is none. */
+export function planRefund(deps: Core, id: JobId, body: RefundBody) {
   const ending = deps.books.endedJob(id);
   const found = (ending ? chargesOfJob(deps, ending) : []).find(
     (each) => (body.charge ?? each.id) === each.id,
   );
-  if (!found) return refuse("job-not-possible", { uncharged: name });
+  if (!found) return undefined;
+  const pages = body.pages ?? body.colorPages;
+  const price =
+    pages === undefined ? found.whole.paid : priceOfPages(found, found.whole, pages, body.colorPages);
+  return { found, pages, amount: money(body.amount ?? price) };
+}
+
+/** Refunds a job for an operator. `name`: the job as the request named it. */
+export async function refundJob(
+  deps: Core,
+  id: JobId,
+  name: string | number,
+  { body, by }: { readonly body: RefundBody; readonly by: Actor },
+) {
+  const plan = planRefund(deps, id, body);
+  if (!plan) return refuse("job-not-possible", { uncharged: name });
+  const { found, pages, amount } = plan;
   const { whole, charge } = found;
   const { colorPages, reason } = body;
-  const pages = body.pages ?? colorPages;
-  const amount = money(
-    body.amount ?? (pages === undefined ? whole.paid : priceOfPages(found, whole, pages, colorPages)),
-  );
-  const unproven = asksProof(deps, session, amount);
-  if (unproven) return unproven;
   const size = defined({ pages, colorPages, order: orderOfCharge(charge) });
   const command = {
     name: "refund",

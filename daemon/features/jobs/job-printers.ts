@@ -11,12 +11,12 @@ import { type Language, say } from "../../words/index.ts";
 import { sentence } from "../../words/refusals.ts";
 import { mayKeepColor } from "../../printing/jobs/colors.ts";
 import type { JobPlace } from "./routes/jobs.ts";
-import type { Deps } from "../../deps.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import type { JobsContext } from "./service.ts";
 
 /** The cheapest first, of those that print it now and as it is; where it cannot come out last, each with why. */
 export function printersForJob(
-  deps: Deps,
+  deps: JobsContext,
   job: Job,
   language: Language,
   conditions: readonly PrinterCondition[],
@@ -49,7 +49,7 @@ export function printersForJob(
 
 /** Price in black at a printer that refuses only the colours. */
 function inBlack(
-  { accounting }: Deps,
+  { accounting }: JobsContext,
   job: Job,
   printer: PrinterName,
   refusal: Refusal,
@@ -62,7 +62,7 @@ function inBlack(
 
 /** Effect of the place's rules there: what they change, and the cheaper printer that they suggest. */
 function ruledAt(
-  { accounting }: Deps,
+  { accounting }: JobsContext,
   job: Job,
   printer: PrinterName,
   { ruled, total }: Quote,
@@ -83,17 +83,20 @@ function ruledAt(
 }
 
 /** Name of a printer for people, where it has one. */
-export function titleOf({ accounting }: Pick<Deps, "accounting">, printer: PrinterName): { title?: string } {
+export function titleOf(
+  { accounting }: Pick<JobsContext, "accounting">,
+  printer: PrinterName,
+): { title?: string } {
   const { title } = accounting.ask({ name: "printer", printer }) ?? {};
   return title === undefined ? {} : { title };
 }
 
 /** Name of a printer in sentences. */
-export const printerName = (deps: Pick<Deps, "accounting">, printer: PrinterName): string =>
+export const printerName = (deps: Pick<JobsContext, "accounting">, printer: PrinterName): string =>
   titleOf(deps, printer).title ?? printer;
 
 /** Names of printers that people read, by those of their addresses; without those that have no other. */
-export const printerTitles = ({ accounting }: Pick<Deps, "accounting">): Record<string, string> =>
+export const printerTitles = ({ accounting }: Pick<JobsContext, "accounting">): Record<string, string> =>
   Object.fromEntries(
     accounting
       .ask({ name: "printers" })
@@ -111,7 +114,7 @@ export const standsStill = (state: string): boolean => state === "stopped" || st
 
 /** Differences in the print, with the words of the screen beside that printer. */
 function otherwise(
-  { accounting }: Deps,
+  { accounting }: JobsContext,
   job: Job,
   printer: PrinterName,
   quote: Quote,
@@ -134,7 +137,7 @@ export const stateOf = (conditions: readonly PrinterCondition[], printer: Printe
   conditions.find(({ name }) => name === printer)?.state ?? "unknown";
 
 /** Amount that a user's credit lacks of a price, if any. */
-export function missingOf(deps: Deps, user: UserId | undefined, total: Money): { missing?: number } {
+export function missingOf(deps: JobsContext, user: UserId | undefined, total: Money): { missing?: number } {
   const userCredit = user === undefined ? undefined : deps.accounting.ask({ name: "user-credit", user });
   return userCredit?.limited && total > userCredit.spendable ? { missing: total - userCredit.spendable } : {};
 }

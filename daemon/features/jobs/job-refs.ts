@@ -5,7 +5,7 @@ import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { JobRow } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Deps } from "../../deps.ts";
+import type { Core } from "../../core.ts";
 
 /** `box`: as `boxOf` names it. */
 export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
@@ -18,7 +18,7 @@ const nameOf = (ref: JobRef): string =>
   "id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@");
 
 /** Name of another box, beside a number that is that box's. */
-export function boxOf({ accounting, box }: Deps, spoolBox: BoxId): { box?: string } {
+export function boxOf({ accounting, box }: Core, spoolBox: BoxId): { box?: string } {
   if (spoolBox === box) return {};
   const boxes = accounting.ask({ name: "boxes" });
   const other = boxes.find(({ id }) => id === spoolBox);
@@ -34,7 +34,7 @@ function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]):
 }
 
 /** Finds a job that has not ended, by its id or by its number at a box. */
-export function liveJob(deps: Deps, ref: JobRef): Job | undefined {
+export function liveJob(deps: Core, ref: JobRef): Job | undefined {
   const { accounting } = deps;
   if ("id" in ref) return accounting.ask({ name: "job", id: ref.id });
   const box = countingBox(deps, ref.box);
@@ -44,20 +44,20 @@ export function liveJob(deps: Deps, ref: JobRef): Job | undefined {
     .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
 }
 
-function countingBox({ accounting, box }: Deps, label: string | undefined): BoxId | undefined {
+function countingBox({ accounting, box }: Core, label: string | undefined): BoxId | undefined {
   if (label === undefined) return box;
   const boxes = accounting.ask({ name: "boxes" });
   return boxes.find((each) => labelOf(each, boxes) === label)?.id;
 }
 
 /** Finds ended jobs of a number in the ledger, the last first: several, where the box began to count anew. */
-export function endedByNumber(deps: Deps, ref: JobRef): readonly JobRow[] {
+export function endedByNumber(deps: Core, ref: JobRef): readonly JobRow[] {
   const box = "id" in ref ? undefined : countingBox(deps, ref.box);
   return "id" in ref || box === undefined ? [] : deps.books.jobsByNumber(box, ref.number);
 }
 
 /** Also finds jobs that ended: a client that lost the answer to a release asks again. */
-export function jobId(deps: Deps, ref: JobRef): JobId | undefined {
+export function jobId(deps: Core, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
   const just =
     countingBox(deps, ref.box) === deps.box

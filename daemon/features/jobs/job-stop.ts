@@ -9,12 +9,12 @@ import { isFault } from "../../runtime/faults.ts";
 import type { Language } from "../../words/index.ts";
 import { stoppedSentence } from "../../words/stopped.ts";
 import type { StoppedView } from "../../http/schemas/shapes.ts";
-import type { Deps } from "../../deps.ts";
 import { printerName } from "./job-printers.ts";
+import type { JobsContext } from "./service.ts";
 
 /** Stops a job that is being printed, and answers what came out, what was charged, and a sentence about it. */
 export async function stopJob(
-  deps: Deps,
+  deps: JobsContext,
   request: StopRequest,
   language: Language,
 ): Promise<StoppedView | Refusal> {
@@ -45,7 +45,7 @@ interface Deletion {
  * may be out of reach: both are decided at once, so that the answer is true.
  */
 export async function deleteSoon(
-  deps: Deps,
+  deps: JobsContext,
   deletion: Deletion,
   undoS: number | undefined,
   language: Language,
@@ -83,7 +83,7 @@ const isMarked = (marked: Job | Refusal | undefined): boolean => marked !== unde
  * same.
  */
 async function markDeletion(
-  { accounting, log }: Deps,
+  { accounting, log }: JobsContext,
   { job, by }: Pick<Deletion, "job" | "by">,
   ms: number,
 ): Promise<Job | Refusal | undefined> {
@@ -96,24 +96,24 @@ async function markDeletion(
 }
 
 /** Says whether the deletion was undone at another box. */
-function isKept({ accounting }: Deps, id: JobId): boolean {
+function isKept({ accounting }: JobsContext, id: JobId): boolean {
   const job = accounting.ask({ name: "job", id });
   return job !== undefined && isHeld(job) && job.leaving === undefined;
 }
 
 /** Says whether the job is to be deleted, by this box or another. */
-export const isToBeDeleted = ({ deletions, clock }: Deps, job: Job): boolean =>
+export const isToBeDeleted = ({ deletions, clock }: JobsContext, job: Job): boolean =>
   isHeld(job) && (deletions.has(job.id) || isLeaving(job, clock.now()));
 
 /** Says whether `by` can undo the deletion of a job. */
-export const canKeep = ({ deletions }: Deps, { id, leaving }: Job, by: Actor): boolean =>
+export const canKeep = ({ deletions }: JobsContext, { id, leaving }: Job, by: Actor): boolean =>
   deletions.has(id) ? deletions.canUndo(id, by) : leaving !== undefined && mayUndo(leaving.by, by);
 
 /** Refusals that end when boxes answer again. */
 const passing: ReadonlySet<RefusalCode> = new Set(["box-cut-off", "job-prints-elsewhere"]);
 
 /** Answers whether the deletion is decided. Another box may print the job by now: it is stopped there. */
-async function deleteNow(deps: Deps, deletion: Deletion, language: Language): Promise<boolean> {
+async function deleteNow(deps: JobsContext, deletion: Deletion, language: Language): Promise<boolean> {
   const { job } = deletion;
   try {
     const outcome = await deleteJob(deps, deletion, language);
@@ -127,7 +127,7 @@ async function deleteNow(deps: Deps, deletion: Deletion, language: Language): Pr
 }
 
 /** Takes back a deletion that has not begun. A waiting job without one is kept already. */
-export async function keepJob(deps: Deps, id: JobId, by: Actor): Promise<Job | Refusal> {
+export async function keepJob(deps: JobsContext, id: JobId, by: Actor): Promise<Job | Refusal> {
   const { accounting, deletions, clock } = deps;
   const job = accounting.ask({ name: "job", id });
   if (!job) return refuse("job-not-found");
@@ -141,7 +141,7 @@ export async function keepJob(deps: Deps, id: JobId, by: Actor): Promise<Job | R
 
 /** Deletes a job; one that is being printed is stopped first. */
 export async function deleteJob(
-  deps: Deps,
+  deps: JobsContext,
   { reason, ...request }: Deletion,
   language: Language,
 ): Promise<StoppedView | Refusal> {

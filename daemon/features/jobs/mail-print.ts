@@ -19,10 +19,10 @@ import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
 import { sentence } from "../../words/refusals.ts";
-import type { Deps } from "../../deps.ts";
 import { printersForJob } from "./job-printers.ts";
 import { scannerOf, takeMailedScans } from "../scans/mail-scans.ts";
 import { publicOrigin } from "../network/public-origin.ts";
+import type { JobsContext } from "./service.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 
 /** Attachments of one mail: more is a mistake, and would fill a user's list. */
@@ -39,7 +39,7 @@ interface TakenDocument {
 
 /** Resolves once its documents are durable; the answer to the sender follows. `done` also for a mail that another box has. */
 export async function printMail(
-  deps: Deps,
+  deps: JobsContext,
   raw: Buffer,
   origin: MailOrigin | undefined,
   resolver: MailResolver,
@@ -84,14 +84,14 @@ interface MailSender {
 }
 
 async function take(
-  deps: Deps,
+  deps: JobsContext,
   { documents, subject }: ReceivedMail,
   { user, strength, address }: MailSender,
 ): Promise<TakenDocument[]> {
   const queue = deps.accounting.ask({ name: "default-queue" });
   const taken: TakenDocument[] = [];
   for (const { title: named, declared, content } of documents.slice(0, mostDocuments)) {
-    const title = named || subject || say(deps.language, "portal.untitled");
+    const title = named || subject || say(deps.config.language, "portal.untitled");
     const submit = async (): Promise<JobId | Refusal> => {
       if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
       if (!atLeast(strength, queue.leastStrength)) return refuse("strength-too-low");
@@ -122,7 +122,7 @@ async function* once(content: ReceivedDocument["content"]): AsyncGenerator<Uint8
 }
 
 async function answer(
-  deps: Deps,
+  deps: JobsContext,
   { from = "", subject, documents }: ReceivedMail,
   {
     user,
@@ -134,7 +134,7 @@ async function answer(
     readonly taken: readonly TakenDocument[];
   },
 ): Promise<void> {
-  const language = user?.language === undefined ? deps.language : languageOf(user.language);
+  const language = user?.language === undefined ? deps.config.language : languageOf(user.language);
   const lines: string[] = [];
   for (const { title, outcome } of taken) lines.push(await lineOf(deps, language, title, outcome));
   if (user === undefined || user.closed) lines.push(say(language, "mail.print.unknown"));
@@ -143,7 +143,7 @@ async function answer(
     lines.push(say(language, "mail.print.too-many", { n: mostDocuments }));
   if (strength === "named" && taken.some(({ outcome }) => !isRefusal(outcome)))
     lines.push(say(language, "mail.print.confirm"));
-  const address = await publicOrigin(deps);
+  const address = publicOrigin(deps);
   await deps.mailer.send({
     to: from,
     language,
@@ -153,7 +153,7 @@ async function answer(
 }
 
 async function lineOf(
-  deps: Deps,
+  deps: JobsContext,
   language: Language,
   title: string,
   outcome: JobId | Refusal,
@@ -173,7 +173,7 @@ async function lineOf(
         sentence: sentence(language, refuse(problem), deps.currency),
       });
     if (facts) {
-      const [place] = printersForJob(deps, job, language, (await deps.status()).printers);
+      const [place] = printersForJob(deps, job, language, deps.printers.conditions());
       if (place?.price === undefined) break;
       const price = formatMoney(language, money(place.price), deps.currency);
       return say(language, "mail.print.ready", {
@@ -190,7 +190,7 @@ async function lineOf(
 }
 
 /** Looks into the mailbox of the settings. Several boxes may: a mail is one box's. */
-export function fetchMailToPrint(deps: Deps, resolver: MailResolver): ScheduledTask {
+export function fetchMailToPrint(deps: JobsContext, resolver: MailResolver): ScheduledTask {
   let problem = "";
   const look = async (): Promise<void> => {
     const { address, ...settings } = deps.settings.config.mailToPrint;

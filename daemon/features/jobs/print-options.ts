@@ -12,21 +12,21 @@ import {
 import type { Capabilities } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { OptionChoiceView } from "../printers/routes/print-options.ts";
-import type { PrinterView } from "../printers/routes/printing.ts";
-import type { Deps } from "../../deps.ts";
+import type { PrinterView } from "../printers/routes/printers.ts";
+import type { JobsContext } from "./service.ts";
 
-function printersOf({ accounting }: Pick<Deps, "accounting">, job: Job): readonly Capabilities[] {
+function printersOf({ accounting }: Pick<JobsContext, "accounting">, job: Job): readonly Capabilities[] {
   const names = accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
   return names.flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities ?? []);
 }
 
 /** Lists the options that the printers of a job's queue have, with the job's values. */
-export const listJobOptions = (deps: Pick<Deps, "accounting">, job: Job): OptionChoiceView[] =>
+export const listJobOptions = (deps: Pick<JobsContext, "accounting">, job: Job): OptionChoiceView[] =>
   optionChoices(job.ticket, printersOf(deps, job));
 
 /** Returns the ticket with these values, or refuses one that no printer of the job's queue has. */
 export const changeJobOptions = (
-  deps: Pick<Deps, "accounting">,
+  deps: Pick<JobsContext, "accounting">,
   job: Job,
   values: OptionValues,
 ): Ticket | Refusal =>

@@ -5,14 +5,14 @@ import type { Rule } from "../../domain/rule.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { formatMoney } from "../../words/format.ts";
 import { languageOf, say } from "../../words/index.ts";
-import type { Deps } from "../../deps.ts";
 import { printerName } from "../jobs/job-printers.ts";
+import type { LimitsContext } from "./service.ts";
 
 /** Releases whose mails were sent, so that a later change of their job sends none again. */
 const mostRemembered = 1_000;
 
 /** The answer ends it. */
-export function mailRules(deps: Deps): () => void {
+export function mailRules(deps: LimitsContext): () => void {
   const { accounting, box, mailer, log } = deps;
   const told = new Set<string>();
   return accounting.follow((fact) => {
@@ -34,7 +34,7 @@ export function mailRules(deps: Deps): () => void {
   });
 }
 
-function mailsFor(deps: Deps, job: Job, { quote, printer }: Reservation): Mail[] {
+function mailsFor(deps: LimitsContext, job: Job, { quote, printer }: Reservation): Mail[] {
   const { accounting, currency } = deps;
   const applied = new Set(quote.ruled?.rules);
   const rules = accounting.ask({ name: "rules" })?.rules.filter(({ id }) => applied.has(id)) ?? [];

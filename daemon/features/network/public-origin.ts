@@ -1,13 +1,13 @@
 // Public address of the boxes, as other services know it: by the configured name, never by that of a request.
-import type { Deps } from "../../deps.ts";
+import type { NetworkContext } from "./service.ts";
 
 /** `https://print.school.example`; undefined: the settings name none. */
-export async function publicOrigin({
+export function publicOrigin({
   certificates,
-  status,
-}: Pick<Deps, "certificates" | "status">): Promise<string | undefined> {
+  addresses,
+}: Pick<NetworkContext, "certificates" | "addresses">): string | undefined {
   if (certificates.publicName === undefined) return undefined;
-  const { http, https = http } = await status();
+  const { http, https = http } = addresses();
   const url = new URL(https);
   url.hostname = certificates.publicName;
   return url.origin;

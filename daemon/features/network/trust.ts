@@ -1,9 +1,9 @@
 // Serves what devices need to trust this box, at fixed addresses: the certificate of its own authority, the answer for an ACME server, and
 // the promise of TLS.
 import type { FastifyInstance } from "fastify";
-import type { Deps } from "../../deps.ts";
+import type { NetworkContext } from "./service.ts";
 
-type Authority = NonNullable<ReturnType<Deps["certificates"]["authority"]>>;
+type Authority = NonNullable<ReturnType<NetworkContext["certificates"]["authority"]>>;
 
 /** Each as the devices it is for know it. */
 const files: readonly {
@@ -17,7 +17,7 @@ const files: readonly {
 ];
 
 /** Adds the routes for the certificate of the box's authority, and for the challenges of ACME. */
-export function addTrust(app: FastifyInstance, { certificates }: Deps): void {
+export function addTrust(app: FastifyInstance, { certificates }: NetworkContext): void {
   for (const { name, type, of } of files) {
     app.get(`/trust/${name}`, async (_request, reply) => {
       const authority = certificates.authority();
@@ -42,7 +42,7 @@ export function addTrust(app: FastifyInstance, { certificates }: Deps): void {
 const strictly = "max-age=2592000";
 
 /** Adds Strict-Transport-Security to HTTPS answers on the usual port, for host names that the certificate vouches for. */
-export function addStrictness(app: FastifyInstance, { certificates }: Deps): void {
+export function addStrictness(app: FastifyInstance, { certificates }: NetworkContext): void {
   app.addHook("onRequest", async (request, reply) => {
     const host = request.headers.host ?? "";
     if (request.protocol === "https" && !host.includes(":") && certificates.isVouched(host))

@@ -8,9 +8,8 @@ import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import { every } from "../../runtime/schedule.ts";
-import type { Command } from "../../state/commands.ts";
-import { levelOfCommand } from "../../state/commands.ts";
-import type { Deps } from "../../deps.ts";
+import { type Command, levelOfCommand } from "../../state/commands.ts";
+import type { NotificationsContext } from "./service.ts";
 
 /** Interval of looks. An alert is recorded when two of them saw it. */
 const lookEveryMs = 10_000;
@@ -41,11 +40,11 @@ const keyOf = ({ kind, name }: AlertDevice): string => `${kind} ${name}`;
 
 /** Remembers the alerts that this box sees, and reports their beginnings and ends to the state. */
 export class AlertWatch {
-  readonly #deps: Deps;
+  readonly #deps: NotificationsContext;
   readonly #seen = new Map<string, SeenAlert[]>();
   readonly #waiting: Command<"report-alert">[] = [];
 
-  constructor(deps: Deps) {
+  constructor(deps: NotificationsContext) {
     this.#deps = deps;
   }
 
@@ -67,13 +66,13 @@ export class AlertWatch {
 
   /** Devices whose condition is known here. A box that is cut off knows nothing of the others. */
   async #devices(): Promise<readonly DeviceState[]> {
-    const { accounting, printers, cluster, cutOff, language } = this.#deps;
+    const { accounting, printers, cluster, cutOff, config } = this.#deps;
     const own = accounting.ask({ name: "printers" }).flatMap(({ name }) => {
       const alerts = alertsIn(printers.condition(name));
       return alerts ? [{ device: { kind: "printer", name } as const, alerts }] : [];
     });
     if (cutOff.since() !== undefined) return own;
-    const { boxes } = await cluster.view(language);
+    const { boxes } = await cluster.view(config.language);
     const others = boxes.filter(({ here, state }) => !here && state !== "removed");
     return [
       ...own,
@@ -155,7 +154,7 @@ export class AlertWatch {
 }
 
 /** Looks for alerts regularly. A file with this box's last sign of life shows at the start how long it was off. */
-export function watchAlerts(deps: Deps): { stop(): Promise<void> } {
+export function watchAlerts(deps: NotificationsContext): { stop(): Promise<void> } {
   const { data, clock } = deps;
   const watch = new AlertWatch(deps);
   const file = join(data, "alive");

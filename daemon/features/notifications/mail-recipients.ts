@@ -2,19 +2,19 @@
 import { defined } from "../../domain/defined.ts";
 import type { Role, User } from "../../domain/user.ts";
 import { type Language, languageOf } from "../../words/index.ts";
-import type { Deps } from "../../deps.ts";
+import type { Core } from "../../core.ts";
 
 const peopleAtOnce = 500;
 
 /** Language of a mail to a user: their own, else the box's. */
-export const languageFor = ({ language }: Pick<Deps, "language">, user: User | undefined): Language =>
-  user?.language === undefined ? language : languageOf(user.language);
+export const languageFor = ({ config }: Pick<Core, "config">, user: User | undefined): Language =>
+  user?.language === undefined ? config.language : languageOf(user.language);
 
 type Reachable = User & { readonly email: string };
 
 /** Everybody with one of these roles who has a mail address. */
 export async function peopleWith(
-  { accounting, clock }: Deps,
+  { accounting, clock }: Core,
   roles: readonly Role[],
 ): Promise<readonly Reachable[]> {
   const found: Reachable[] = [];

@@ -6,14 +6,14 @@ import type { TrialRequest } from "./contract-trial.ts";
 import type { TrialNote } from "./provider.ts";
 import { providerNamed } from "./registry.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { ContractTrialView } from "./routes/payments.ts";
-import type { Deps } from "../../deps.ts";
+import type { ContractTrialView } from "./routes.ts";
 import { publicOrigin } from "../network/public-origin.ts";
+import type { PaymentsContext } from "./service.ts";
 
 const notesOfOlderBox: readonly TrialNote[] = [{ name: "page-untried" }, { name: "payment" }];
 
 export async function runContractTrial(
-  deps: Deps,
+  deps: PaymentsContext,
   request: TrialRequest & { readonly language: Language },
 ): Promise<ContractTrialView | Refusal> {
   const contract = deps.accounting.ask({ name: "payment-contract", contract: request.contract });
@@ -22,7 +22,7 @@ export async function runContractTrial(
     return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });
   const outcome = await deps.payments.act("test", {
     ...request,
-    ...defined({ notified: await publicOrigin(deps) }),
+    ...defined({ notified: publicOrigin(deps) }),
   });
   if (isRefusal(outcome)) return outcome;
   const { known, notes = notesOfOlderBox } = outcome;

@@ -4,8 +4,8 @@ import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
 import type { Payment } from "../../domain/payment.ts";
 import { compareStatement, type StatementLine } from "./statement.ts";
-import type { PaymentDifferenceView } from "./routes/payments.ts";
-import type { Deps } from "../../deps.ts";
+import type { PaymentDifferenceView } from "./routes.ts";
+import type { PaymentsContext } from "./service.ts";
 
 /** Questions of one comparison: the others are asked for in their turn. */
 const maxQuestions = 200;
@@ -18,7 +18,7 @@ const isCredited = ({ state, mode }: Payment): boolean => state === "paid" && mo
 
 /** Lists the differences between the lines of a statement and the payments of its contract. */
 export async function compareWithPayments(
-  deps: Deps,
+  deps: PaymentsContext,
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<PaymentDifferenceView[]> {
@@ -37,7 +37,7 @@ export async function compareWithPayments(
 
 /** Finds the payments that the lines name. For one that is paid there and not here, the provider is asked first. */
 async function findNamed(
-  deps: Deps,
+  deps: PaymentsContext,
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<ReadonlyMap<string, Payment>> {
@@ -61,7 +61,7 @@ async function findNamed(
 
 /** Returns all credited payments that began on a day on which one of these did. */
 async function creditedOnSameDays(
-  { payments, clock, zone }: Deps,
+  { payments, clock, zone }: PaymentsContext,
   credited: readonly Payment[],
 ): Promise<readonly Payment[]> {
   const days = new Map(credited.map(({ at }) => [dateAt(at, zone), at]));

@@ -14,8 +14,8 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { LoggedPrint, PrintLog, SkippedLine } from "./logged-print.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { PrintLogAnswer } from "./routes/print-servers.ts";
-import type { Deps } from "../../deps.ts";
 import { freeName } from "../printers/handlers/discovery.ts";
+import type { PrintServersContext } from "./service.ts";
 
 /** Lines that the answer quotes for each reason. */
 const maxQuotedLines = 20;
@@ -30,7 +30,7 @@ interface LogSender {
 
 /** Records the prints of a log. After a refusal the same log can be sent again: nothing counts twice. */
 export async function countLog(
-  deps: Deps,
+  deps: PrintServersContext,
   log: PrintLog,
   { by, language, server }: LogSender,
 ): Promise<PrintLogAnswer | Refusal> {
@@ -65,7 +65,7 @@ export async function countLog(
 }
 
 function skipReasonOf(
-  { accounting, clock }: Deps,
+  { accounting, clock }: PrintServersContext,
   { at, computer, printer }: LoggedPrint,
   server?: string,
 ): SkipReason | undefined {
@@ -100,7 +100,7 @@ export const countedUri = (computer: string, printer: string): string =>
 
 /** Finds the box's printer for one that a log names; adds it with the first print that is counted there. */
 async function printerFor(
-  { accounting }: Deps,
+  { accounting }: PrintServersContext,
   by: Actor,
   uri: string,
   title: string,
@@ -121,7 +121,11 @@ async function printerFor(
   return isRefusal(added) ? added : { name, isNew: true };
 }
 
-function countedPrint({ accounting, clock }: Deps, uri: string, print: LoggedPrint): CountedPrint {
+function countedPrint(
+  { accounting, clock }: PrintServersContext,
+  uri: string,
+  print: LoggedPrint,
+): CountedPrint {
   const { at, number, impressions, twoSided, earlierAt } = print;
   const named = print.user.slice(0, maxTextLength);
   const user =

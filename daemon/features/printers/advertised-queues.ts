@@ -6,8 +6,7 @@ import { type AdvertisedQueue, advertised, zoneLines } from "../../ipp/server/ad
 import { offerOf } from "../../ipp/server/queue-offer.ts";
 import { checkZone, type ExpectedService, type ZoneFinding } from "../network/zone-check.ts";
 import type { Printing } from "../../printing/start.ts";
-import { isOpen } from "./announcement.ts";
-import { type Addresses, portOf } from "../jobs/listeners/ipp-listeners.ts";
+import { type Addresses, isOpen, portOf } from "../../runtime/addresses.ts";
 
 interface Parts {
   readonly accounting: Accounting;

@@ -30,9 +30,6 @@ const path = "/admin";
 /** Two boxes of one mark are rare, ten are a fault. */
 const mostNames = 9;
 
-/** Says whether any other machine can reach the address. */
-export const isOpen = (host: string): boolean => !/^(localhost|127\..*|::1)$/.test(host);
-
 /** Announces, and answers how to end that. Problems are logged only: a box without its name is still reached by its address. */
 export async function announce(announcing: AnnouncementParts): Promise<() => Promise<void>> {
   const { host } = announcing.endpoint;

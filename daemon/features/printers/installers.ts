@@ -11,9 +11,9 @@ import { chromeosPolicy } from "./installers/chromeos-policy.ts";
 import { powershellScript } from "./installers/powershell-script.ts";
 import { shellScript } from "./installers/shell-script.ts";
 import { fill, type Language, say } from "../../words/index.ts";
-import { printAddress } from "./address.ts";
-import type { Deps } from "../../deps.ts";
+import { printAddress } from "../../runtime/addresses.ts";
 import { personalUri } from "./handlers/my-addresses.ts";
+import type { PrintersContext } from "./service.ts";
 
 /** A queue as one device is to reach it. */
 interface InstalledQueue {
@@ -80,7 +80,7 @@ const shared: typeof scripts = {
 /** Adds the routes under `/add/`: installers of a personal queue, reached by its token, and of a shared queue. */
 export function addInstallers(
   app: FastifyInstance,
-  deps: Deps,
+  deps: PrintersContext,
   languageFor: (request: FastifyRequest) => Language,
 ): void {
   app.get<{ Params: { queue: string; token: string; file: string } }>(
@@ -112,7 +112,7 @@ export function addInstallers(
     const queue = deps.accounting.ask({ name: "queues" }).find((each) => each.name === name);
     const offered = Object.hasOwn(shared, file) ? shared[file] : undefined;
     if (!queue || !offered) return reply.callNotFound();
-    const { ipp, ipps } = await deps.status();
+    const { ipp, ipps } = deps.addresses();
     const uri = reachedBy(request, printAddress(ipps ?? ipp, name), deps.certificates.publicName);
     const hex = createHash("sha256").update(`${deps.box} ${name}`).digest("hex");
     const text = offered.of({
@@ -138,7 +138,9 @@ function reachedBy({ hostname }: FastifyRequest, uri: string, name?: string): st
 }
 
 /** The authority that computers have to trust; undefined where another one vouches for the box. */
-export function authorityOf({ certificates }: Deps): InstalledQueue["authority"] {
+export function authorityOf({
+  certificates,
+}: Pick<PrintersContext, "certificates">): InstalledQueue["authority"] {
   const { source, authority: facts } = certificates.state();
   const authority = certificates.authority();
   if (source !== "own" || !facts || !authority) return undefined;

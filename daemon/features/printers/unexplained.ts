@@ -4,8 +4,9 @@ import { type Money, money } from "../../domain/money.ts";
 import { pricesAt } from "../../domain/price.ts";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import { unexplainedByDay } from "../../domain/unexplained-pages.ts";
-import { lastDays } from "../reports/days.ts";
-import type { Deps } from "../../deps.ts";
+import { lastDays } from "../../runtime/days.ts";
+import type { PrintersContext } from "./service.ts";
+import type { Core } from "../../core.ts";
 
 export interface UnexplainedDay {
   /** Day at the site, such as `2026-12-20`. */
@@ -19,7 +20,7 @@ const shownDays = 7;
 
 /** Newest first. undefined: the printer does not tell its count. */
 export async function unexplained(
-  deps: Deps,
+  deps: Core & Pick<PrintersContext, "printers">,
   printer: Printer,
 ): Promise<readonly UnexplainedDay[] | undefined> {
   const device = deviceOf(printer);
@@ -45,7 +46,7 @@ export async function unexplained(
 }
 
 /** Names under which the ledger has a machine's pages: a copier that is tied to no printer has its own. */
-const namesAt = ({ accounting }: Deps, device: string): string[] => [
+const namesAt = ({ accounting }: Core & Pick<PrintersContext, "printers">, device: string): string[] => [
   ...accounting
     .ask({ name: "printers" })
     .flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
@@ -61,10 +62,15 @@ export interface UnexplainedAt extends Omit<UnexplainedDay, "day"> {
 /** Each open console asks twice a minute, and of three hundred printers the answer is a second's work. */
 const keptMs = 5 * 60_000;
 
-const kept = new WeakMap<Deps["books"], { readonly at: number; readonly found: readonly UnexplainedAt[] }>();
+const kept = new WeakMap<
+  PrintersContext["books"],
+  { readonly at: number; readonly found: readonly UnexplainedAt[] }
+>();
 
 /** Unexplained pages of all printers in the same days, most pages first. */
-export async function unexplainedAnywhere(deps: Deps): Promise<readonly UnexplainedAt[]> {
+export async function unexplainedAnywhere(
+  deps: Core & Pick<PrintersContext, "printers">,
+): Promise<readonly UnexplainedAt[]> {
   const before = kept.get(deps.books);
   if (before && deps.clock.monotonic() - before.at < keptMs) return before.found;
   const found = await lookedFor(deps);
@@ -72,7 +78,7 @@ export async function unexplainedAnywhere(deps: Deps): Promise<readonly Unexplai
   return found;
 }
 
-async function lookedFor(deps: Deps): Promise<readonly UnexplainedAt[]> {
+async function lookedFor(deps: Core & Pick<PrintersContext, "printers">): Promise<readonly UnexplainedAt[]> {
   const devices = new Map(
     deps.accounting.ask({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
   );

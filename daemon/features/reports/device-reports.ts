@@ -12,8 +12,8 @@ import { alertsTable, type DeviceLine, operationsTable } from "./devices.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 import { formatDay } from "../../words/format.ts";
 import { say } from "../../words/index.ts";
-import { wallTimeOf } from "./days.ts";
-import type { Deps } from "../../deps.ts";
+import { wallTimeOf } from "../../runtime/days.ts";
+import type { ReportsContext } from "./service.ts";
 
 /** Alerts in one list: as many as a statement has movements. */
 const mostAlerts = 15_000;
@@ -27,7 +27,7 @@ export interface DeviceReportQuery {
 
 /** `period`: ms since 1970. */
 export async function deviceReport(
-  deps: Deps,
+  deps: ReportsContext,
   parts: TableParts,
   query: DeviceReportQuery,
   period: Pick<AlertQuery, "from" | "to" | "upTo">,
@@ -77,7 +77,7 @@ export async function deviceReport(
 }
 
 function deviceOf(
-  { accounting }: Deps,
+  { accounting }: ReportsContext,
   { printer, box }: DeviceReportQuery,
 ): AlertDevice | Refusal | undefined {
   if (printer !== undefined) return { kind: "printer", name: printer };
@@ -88,7 +88,7 @@ function deviceOf(
 
 /** Says from when on alerts are known, where the period begins before. */
 function withNote(
-  { zone }: Deps,
+  { zone }: ReportsContext,
   parts: TableParts,
   { from }: AlertQuery,
   { knownSince }: AlertCoverage,
@@ -101,7 +101,7 @@ function withNote(
 }
 
 /** Printers and boxes of today, and the names that people know. */
-function knownDevices({ accounting }: Deps) {
+function knownDevices({ accounting }: ReportsContext) {
   const printers = new Map(
     accounting.ask({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
   );

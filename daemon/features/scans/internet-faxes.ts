@@ -5,21 +5,21 @@ import { readMail } from "../../runtime/mail/received/received-mail.ts";
 import type { FaxGateway, FaxOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import { sniff } from "../../printing/documents/sniff.ts";
 import { maySendFaxes } from "./scanners.ts";
-import type { Deps } from "../../deps.ts";
+import type { ScansContext } from "./service.ts";
 
 /** Gateway for the scanners that are set up for Internet faxes. */
-export const faxGateway = (deps: Deps): FaxGateway => ({
+export const faxGateway = (deps: ScansContext): FaxGateway => ({
   serves: async (address) => (await faxScannerAt(deps, address)) !== undefined,
   take: (raw, address, to) => takeFax(deps, raw, address, to),
 });
 
-async function faxScannerAt({ scans, mailer }: Deps, address: string): Promise<Scanner | undefined> {
+async function faxScannerAt({ scans, mailer }: ScansContext, address: string): Promise<Scanner | undefined> {
   const scanner = await scans.scannerAt(address.replace(/^::ffff:/, ""));
   return scanner?.ifax && mailer.isSetUp ? scanner : undefined;
 }
 
 /** Takes one fax. A refusal reaches the scanner while its user is still there: nothing is kept or charged. */
-async function takeFax(deps: Deps, raw: Buffer, address: string, faxTo: string): Promise<FaxOutcome> {
+async function takeFax(deps: ScansContext, raw: Buffer, address: string, faxTo: string): Promise<FaxOutcome> {
   const { accounting, scans } = deps;
   const scanner = await faxScannerAt(deps, address);
   if (!scanner) return "later";

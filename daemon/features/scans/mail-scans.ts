@@ -5,11 +5,11 @@ import { isRefusal } from "../../domain/refusal.ts";
 import type { MailOrigin, ReceivedMail } from "../../runtime/mail/received/received-mail.ts";
 import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import type { SenderProof } from "../../runtime/mail/received/sender-proof.ts";
-import type { Deps } from "../../deps.ts";
+import type { ScansContext } from "./service.ts";
 
 /** `proof` is asked for only where the mail bears a scanner's address. "forged": it bears one, and comes from elsewhere. */
 export async function scannerOf(
-  { accounting, scans }: Deps,
+  { accounting, scans }: ScansContext,
   { from }: ReceivedMail,
   origin: MailOrigin | undefined,
   proof: () => Promise<SenderProof>,
@@ -26,7 +26,7 @@ export async function scannerOf(
 
 /** Takes each attachment as a scan. `later`: one of them did not fit, and all come once more: none is kept, or it would be here twice. */
 export async function takeMailedScans(
-  { scans, log }: Deps,
+  { scans, log }: ScansContext,
   { documents }: ReceivedMail,
   scanner: Scanner,
 ): Promise<MailOutcome> {

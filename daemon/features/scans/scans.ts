@@ -13,7 +13,7 @@ import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scannersOf, targetAt, targetsAt } from "./scanners.ts";
-import type { TerminalVisits } from "./terminal-visits.ts";
+import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import { dayMs, minuteMs } from "../../domain/time-units.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {

@@ -4,8 +4,8 @@ import { isIP } from "node:net";
 import { join } from "node:path";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { ScanService } from "../../deps.ts";
-import type { BoxId, TerminalName } from "../../domain/ids.ts";
+
+import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/scan.ts";
 import type { Mailer } from "../../runtime/mail/mailer.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -21,10 +21,10 @@ import { ScanStore } from "./scan-store.ts";
 import { ScanBookings } from "./scan-bookings.ts";
 import { scannersOf } from "./scanners.ts";
 import { Scans } from "./scans.ts";
-import type { TerminalVisits } from "./terminal-visits.ts";
+import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import { TerminalScans } from "./terminal-scans.ts";
 import { say } from "../../words/index.ts";
-import { zoneOf } from "../system/site.ts";
+import { zoneOf } from "../../settings.ts";
 
 export interface ScansStart {
   readonly data: string;
@@ -46,7 +46,7 @@ export interface ScansStart {
 /** Ports for data connections, from the first of the settings on. */
 const dataPorts = 100;
 
-export async function startScans(parts: ScansStart): Promise<ScanService> {
+export async function startScans(parts: ScansStart): Promise<Scanning> {
   const { data, config, secrets, printing, visits, clock, random, shutdown } = parts;
   const log = parts.log.child("scans");
   const store = await ScanStore.open({
@@ -136,4 +136,18 @@ async function hasAddress({ address: named }: Scanner, address: string): Promise
   if (isIP(named) !== 0) return named === address;
   const found = await lookup(named, { all: true }).catch(() => []);
   return found.some((each) => each.address === address);
+}
+
+export interface Scanning
+  extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
+  /** A person's own scans, on all boxes. */
+  readonly personal: Pick<PersonalScans, "list" | "act" | "read">;
+  /** Scans that were started at terminals. */
+  readonly terminal: Pick<TerminalScans, "of" | "start" | "stop" | "answer">;
+  /** User who is signed in at a terminal now. */
+  signedIn(terminal: TerminalName): UserId | undefined;
+  /** Scanner that has this network address. */
+  scannerAt(address: string): Promise<Scanner | undefined>;
+  /** Address at which scanners reach this box by FTP. */
+  ftpAddress(): string | undefined;
 }

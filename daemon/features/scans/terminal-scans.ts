@@ -13,7 +13,7 @@ import { ScanCutOff } from "./scan-cut-off.ts";
 import { scanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
-import type { TerminalVisits } from "./terminal-visits.ts";
+import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 
 export interface TerminalScansParts {
   readonly scans: Pick<Scans, "take" | "confirm" | "discard" | "hasRoom">;

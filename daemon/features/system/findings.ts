@@ -17,12 +17,14 @@ import { fill, type Language } from "../../words/say.ts";
 import { standstillSentence } from "../../words/standstill.ts";
 import { supplyName } from "../../words/supplies.ts";
 import { mistakeFindings } from "../credit/handlers/book-mistakes.ts";
-import type { FindingView } from "./routes/box.ts";
+import type { FindingView } from "./routes/status.ts";
 import { listOverruns } from "../printers/handlers/drivers.ts";
 import { printerName, printerTitles } from "../jobs/job-printers.ts";
 import { problemSentence } from "../directories/handlers/sources.ts";
 import { unexplainedAnywhere } from "../printers/unexplained.ts";
-import type { BoxStatus, Deps, DeviceCondition } from "../../deps.ts";
+import type { DeviceCondition } from "../terminals/terminal-access.ts";
+import type { BoxStatus } from "./status.ts";
+import type { SystemContext } from "./service.ts";
 
 /** Fill of the spool from which it is reported: an administrator has time to act before documents are refused. */
 const spoolFullPercent = 90;
@@ -49,7 +51,11 @@ interface FindingFacts {
 }
 
 /** Lists all findings in the reader's language: the urgent ones, then advice. */
-export async function findings(deps: Deps, status: BoxStatus, language: Language): Promise<FindingView[]> {
+export async function findings(
+  deps: SystemContext,
+  status: BoxStatus,
+  language: Language,
+): Promise<FindingView[]> {
   const mistakes = viewed(deps, await mistakeFindings(deps, language), language);
   const advice = viewed(
     deps,
@@ -65,7 +71,7 @@ export async function findings(deps: Deps, status: BoxStatus, language: Language
 }
 
 /** Findings that cost no look into the ledger, all urgent ones among them. */
-export function urgentFindings(deps: Deps, status: BoxStatus, language: Language): FindingView[] {
+export function urgentFindings(deps: SystemContext, status: BoxStatus, language: Language): FindingView[] {
   const found = [
     ...setUp(deps),
     ...printers(deps, status, language),
@@ -94,7 +100,7 @@ export function urgentFindings(deps: Deps, status: BoxStatus, language: Language
   return viewed(deps, found, language);
 }
 
-function viewed(deps: Deps, found: readonly FindingFacts[], language: Language): FindingView[] {
+function viewed(deps: SystemContext, found: readonly FindingFacts[], language: Language): FindingView[] {
   const titles = printerTitles(deps);
   return found.map(({ level, code, subject, facts = {}, command }) => ({
     level,
@@ -112,7 +118,7 @@ function viewed(deps: Deps, found: readonly FindingFacts[], language: Language):
   }));
 }
 
-function* mail({ mailer }: Deps): Iterable<FindingFacts> {
+function* mail({ mailer }: SystemContext): Iterable<FindingFacts> {
   const n = mailer.pending().filter(({ failedAt }) => failedAt !== undefined).length;
   if (n > 0) yield { level: "advice", code: "mail-failed", facts: { n } };
   const servers = mailer.servers();
@@ -121,7 +127,7 @@ function* mail({ mailer }: Deps): Iterable<FindingFacts> {
     if (failure) yield { level: "advice", code: "mail-server", subject: server, facts: { server } };
 }
 
-function* backups({ accounting, clock }: Deps, language: Language): Iterable<FindingFacts> {
+function* backups({ accounting, clock }: SystemContext, language: Language): Iterable<FindingFacts> {
   const backup = accounting.ask({ name: "nightly-backup" });
   if (!backup) return;
   const { failure, paused, since, files } = backup;
@@ -134,7 +140,7 @@ function* backups({ accounting, clock }: Deps, language: Language): Iterable<Fin
 }
 
 /** Originals of which a printer counted more pages than the box. */
-function* overruns(deps: Deps): Iterable<FindingFacts> {
+function* overruns(deps: SystemContext): Iterable<FindingFacts> {
   for (const { job, login, printer, counted, reserved } of listOverruns(deps)) {
     const facts = {
       job,
@@ -148,13 +154,13 @@ function* overruns(deps: Deps): Iterable<FindingFacts> {
 }
 
 /** Large acts that wait for a second administrator. */
-function* approvals({ accounting, clock }: Deps): Iterable<FindingFacts> {
+function* approvals({ accounting, clock }: SystemContext): Iterable<FindingFacts> {
   const n = accounting.ask({ name: "large-acts" }).filter((act) => isAwaited(act, clock.now())).length;
   if (n > 0) yield { level: "advice", code: "approvals-wait", facts: { n } };
 }
 
 /** Money in coin acceptors whose owner is not known, until a cashier counts it. */
-function* coins({ accounting }: Deps): Iterable<FindingFacts> {
+function* coins({ accounting }: SystemContext): Iterable<FindingFacts> {
   for (const { till, state } of accounting.ask({ name: "tills" }))
     if (state?.unclaimed?.length)
       yield {
@@ -166,7 +172,7 @@ function* coins({ accounting }: Deps): Iterable<FindingFacts> {
 }
 
 /** Reports of payment providers that could not be booked, and notifications that wait at this box. */
-function* payments({ accounting, payments: online }: Deps): Iterable<FindingFacts> {
+function* payments({ accounting, payments: online }: SystemContext): Iterable<FindingFacts> {
   const n = accounting.ask({ name: "payment-findings" }).length;
   if (n > 0)
     yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
@@ -176,7 +182,7 @@ function* payments({ accounting, payments: online }: Deps): Iterable<FindingFact
 }
 
 /** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. And those with a poor profile. */
-function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts> {
+function* copiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.ask({ name: "copiers" }))
     if (counted.point(subject)?.record.alarm)
       yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
@@ -193,7 +199,7 @@ function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts
 }
 
 /** Cards that one person wanted and another has: often one that changed hands. */
-function* claimedCards({ accounting, cardClaims }: Deps): Iterable<FindingFacts> {
+function* claimedCards({ accounting, cardClaims }: SystemContext): Iterable<FindingFacts> {
   for (const { user, index, ends } of cardClaims.recent()) {
     const claimant = accounting.ask({ name: "user", id: user })?.login;
     const owner = accounting.ask({ name: "user-by-card", indexes: [index] })?.login;
@@ -202,7 +208,7 @@ function* claimedCards({ accounting, cardClaims }: Deps): Iterable<FindingFacts>
   }
 }
 
-function* setUp(deps: Deps): Iterable<FindingFacts> {
+function* setUp(deps: SystemContext): Iterable<FindingFacts> {
   const prices = deps.accounting.ask({ name: "prices" });
   const all = deps.accounting.ask({ name: "printers" });
   const open = deps.accounting.ask({ name: "queues" });
@@ -223,7 +229,7 @@ function* setUp(deps: Deps): Iterable<FindingFacts> {
   }
 }
 
-function* printers(deps: Deps, status: BoxStatus, language: Language): Iterable<FindingFacts> {
+function* printers(deps: SystemContext, status: BoxStatus, language: Language): Iterable<FindingFacts> {
   for (const printer of deps.accounting.ask({ name: "printers" })) {
     const condition = status.printers.find((one) => one.name === printer.name);
     const facts = { name: printer.name, uri: printer.uri };
@@ -292,7 +298,7 @@ const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   uri.includes("takes=RAW") ||
   capabilities?.passesOn === true;
 
-function* queues(deps: Deps): Iterable<FindingFacts> {
+function* queues(deps: SystemContext): Iterable<FindingFacts> {
   const names = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
   const open = deps.accounting.ask({ name: "queues" });
   for (const queue of open) {
@@ -313,7 +319,7 @@ function* queues(deps: Deps): Iterable<FindingFacts> {
 /** Named in one sentence; the others show when these are done. */
 const mostNamed = 5;
 
-function* codes(deps: Deps): Iterable<FindingFacts> {
+function* codes(deps: SystemContext): Iterable<FindingFacts> {
   const people = deps.accounting.ask({ name: "short-codes" });
   if (people.length === 0) return;
   const named = people.slice(0, mostNamed).map((user) => user.login);
@@ -331,7 +337,7 @@ function* codes(deps: Deps): Iterable<FindingFacts> {
 }
 
 /** Directories and lists that wait for a decision, or that cannot be read. */
-function* sources({ accounting }: Deps, language: Language): Iterable<FindingFacts> {
+function* sources({ accounting }: SystemContext, language: Language): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject, paused } of accounting.ask({ name: "sources" })) {
     const { awaits, problem, detail } = accounting.ask({ name: "run", source: subject }) ?? {};
     if (awaits !== undefined)
@@ -346,7 +352,7 @@ function* sources({ accounting }: Deps, language: Language): Iterable<FindingFac
   }
 }
 
-function debts({ accounting, currency }: Deps, language: Language): readonly FindingFacts[] {
+function debts({ accounting, currency }: SystemContext, language: Language): readonly FindingFacts[] {
   const { count: n, total } = accounting.ask({ name: "debtors", all: false, limit: 0 });
   return n > 0
     ? [
@@ -360,20 +366,20 @@ function debts({ accounting, currency }: Deps, language: Language): readonly Fin
     : [];
 }
 
-async function reviews({ books, clock }: Deps): Promise<readonly FindingFacts[]> {
+async function reviews({ books, clock }: SystemContext): Promise<readonly FindingFacts[]> {
   const { total } = await books.endedJobs({ review: true, since: clock.now() - reviewedForMs, limit: 1 });
   return total > 0 ? [{ level: "advice", code: "reviews", facts: { n: total } }] : [];
 }
 
 /** Without the chip or a stick for its key, an appliance's disk can be read in any computer. */
-async function disk({ diskKey }: Deps): Promise<readonly FindingFacts[]> {
+async function disk({ diskKey }: SystemContext): Promise<readonly FindingFacts[]> {
   const [place, recoveryKey] = await Promise.all([diskKey.place(), diskKey.recoveryKey()]);
   if (place === "disk") return [{ level: "advice", code: "disk-readable" }];
   return recoveryKey === undefined ? [] : [{ level: "advice", code: "recovery-key" }];
 }
 
 /** One for all printers: where people copy at the glass, there are some every day. */
-async function beyondJobs(deps: Deps, language: Language): Promise<readonly FindingFacts[]> {
+async function beyondJobs(deps: SystemContext, language: Language): Promise<readonly FindingFacts[]> {
   const found = await unexplainedAnywhere(deps);
   const [most] = found;
   if (most === undefined) return [];
@@ -429,11 +435,14 @@ function deviceFinding({ state, fault, debianPackage }: DeviceCondition): string
   return fault === "library-missing" ? "device-library" : "device-failed";
 }
 
-function* restored({ restores: { failure } }: Deps): Iterable<FindingFacts> {
+function* restored({ restores: { failure } }: SystemContext): Iterable<FindingFacts> {
   if (failure !== undefined) yield { level: "needs", code: "restore-failed", facts: { problem: failure } };
 }
 
-function* halted({ accounting, box, cluster, cutOff }: Deps, status: BoxStatus): Iterable<FindingFacts> {
+function* halted(
+  { accounting, box, cluster, cutOff }: SystemContext,
+  status: BoxStatus,
+): Iterable<FindingFacts> {
   const halt = cutOff.halt();
   const own =
     halt === undefined ? [] : [{ name: accounting.ask({ name: "box", id: box })?.name ?? status.name, halt }];
@@ -447,7 +456,7 @@ function* damaged({ damagedKeys, unreadable }: BoxStatus): Iterable<FindingFacts
   if (unreadable > 0) yield { level: "needs", code: "documents-unreadable", facts: { n: unreadable } };
 }
 
-function* settings({ settings: { undone, waits } }: Deps): Iterable<FindingFacts> {
+function* settings({ settings: { undone, waits } }: SystemContext): Iterable<FindingFacts> {
   if (undone !== undefined) yield { level: "needs", code: "settings-undone", facts: { problem: undone } };
   if (waits) yield { level: "advice", code: "settings-wait" };
 }
@@ -462,7 +471,7 @@ function* truth({ store, books }: BoxStatus): Iterable<FindingFacts> {
 }
 
 /** Each voter keeps the whole ledger, and the fullest one refuses for all. */
-function* storage({ cluster }: Deps): Iterable<FindingFacts> {
+function* storage({ cluster }: SystemContext): Iterable<FindingFacts> {
   const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number =>
     Math.round((file * 100) / limit);
   const fullest = cluster.storage().toSorted((a, b) => percentOf(b) - percentOf(a))[0];
@@ -505,7 +514,7 @@ function* machine(status: BoxStatus): Iterable<FindingFacts> {
 }
 
 /** The box's own renews itself; one that is ordered says so where it cannot be. */
-function* certificate({ certificates, clock }: Deps, language: Language): Iterable<FindingFacts> {
+function* certificate({ certificates, clock }: SystemContext, language: Language): Iterable<FindingFacts> {
   const { source, inForce, acme, names, lost } = certificates.state();
   if (lost) yield { level: "needs", code: "certificate-lost" };
   if (acme?.problem)

@@ -1,5 +1,5 @@
 // /metrics: the few gauges worth an alarm, in Prometheus' text format 0.0.4. Plain text needs no library.
-import type { StatusView } from "./routes/box.ts";
+import type { StatusView } from "./routes/status.ts";
 
 const printerStates = ["idle", "processing", "stopped", "unreachable", "unknown"];
 

@@ -1,7 +1,7 @@
 // Status of the box, for its status page, metrics and doctor.
-import type { BoxStatus } from "../../deps.ts";
+
 import type { Books, Keeper, Verifier } from "../../books/index.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+import type { PrinterCondition, PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Spool } from "../../printing/spool/spool.ts";
 import type { LoopWatch } from "../../runtime/loop-watch.ts";
 import { memoryBytes } from "../../runtime/memory.ts";
@@ -10,6 +10,9 @@ import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
+import type { ClockTrust } from "../../domain/clock-trust.ts";
+import type { SelfTestState } from "./updates/trial.ts";
+import type { DeviceCondition } from "../terminals/terminal-access.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };
@@ -94,4 +97,58 @@ export function damagedKeys({
 }: KeyCheckParts): readonly string[] {
   const told = accounting.ask({ name: "box", id: box })?.keys ?? {};
   return Object.keys(told).filter((file) => told[file] !== fingerprints[file]);
+}
+
+/** Status of a box, its printers and its devices. */
+export interface BoxStatus {
+  readonly box: string;
+  readonly name: string;
+  readonly version: string;
+  /** ms since 1970. */
+  readonly startedAt: number;
+  readonly ipp: string;
+  readonly ipps?: string;
+  readonly http: string;
+  readonly https?: string;
+  readonly store: {
+    readonly engine: string;
+    readonly revision: number;
+    readonly keys: number;
+    readonly bytes: number;
+    /** Contradictions in the state when the box started. */
+    readonly breaches: readonly string[];
+  };
+  readonly books: {
+    readonly rows: number;
+    readonly behind: number;
+    /** Reason why the last write failed, in the system's own words. */
+    readonly problem?: string;
+    /** The last verification, ms since 1970; undefined: not yet. */
+    readonly verified?: NonNullable<Verifier["last"]>;
+  };
+  /** Files below the data directory that are not the keys with which cards, codes, PINs and passwords were stored. */
+  readonly damagedKeys: readonly string[];
+  /** Documents that wait here and cannot be decrypted. */
+  readonly unreadable: number;
+  readonly spool: {
+    readonly jobs: number;
+    readonly bytes: number;
+    readonly most: number;
+    readonly free: number;
+  };
+  /** Last known condition of each printer. */
+  readonly printers: readonly PrinterCondition[];
+  readonly devices: readonly DeviceCondition[];
+  /** Programs that look into documents, best first. */
+  readonly engines: readonly string[];
+  /** Absent: no update is on trial. */
+  readonly selfTest?: SelfTestState;
+  /** Confinement of helper programs: without a network and within limits, limits only, or none. */
+  readonly sandbox: "full" | "limits" | "none";
+  readonly memoryBytes: number;
+  /** Longest event-loop stall since the start, and the number of noticeable ones. */
+  readonly loop: { readonly longestMs: number; readonly long: number };
+  readonly clock: ClockTrust;
+  /** The store answers and the faces are open. */
+  readonly ready: boolean;
 }

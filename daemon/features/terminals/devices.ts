@@ -13,7 +13,8 @@ import {
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
-import type { BoxStatus, DeviceCondition, TerminalDevice, Terminals } from "../../deps.ts";
+import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
+import type { BoxStatus } from "../system/status.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/reader-profile.ts";

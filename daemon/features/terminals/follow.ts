@@ -1,7 +1,7 @@
 // Streams a terminal's screen, each time it changes.
 import type { TerminalName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Deps } from "../../deps.ts";
+import type { TerminalsContext } from "./service.ts";
 
 /** Each follower costs a socket and a rendering per change: more than this on one box is a script gone wrong. */
 const mostFollowers = 32;
@@ -9,14 +9,14 @@ const mostFollowers = 32;
 /** An empty line this often tells both ends that the other is still there. */
 const heartbeatMs = 15_000;
 
-const followers = new WeakMap<Deps["terminals"], number>();
+const followers = new WeakMap<TerminalsContext["terminals"], number>();
 
 /**
  * A line for the newest screen each time the reader is ready for one: a slow reader misses what was already over, and costs nothing.
  * undefined: no such terminal is running.
  */
 export function follow(
-  deps: Deps,
+  deps: TerminalsContext,
   terminal: TerminalName,
   draw: () => string | undefined,
   signal: AbortSignal,
@@ -29,7 +29,7 @@ export function follow(
 }
 
 async function* lines(
-  deps: Deps,
+  deps: TerminalsContext,
   draw: () => string | undefined,
   signal: AbortSignal,
   stop: () => void,

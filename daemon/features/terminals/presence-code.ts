@@ -2,9 +2,9 @@
 // photograph taken home says nothing.
 import { timingSafeEqual } from "node:crypto";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Deps } from "../../deps.ts";
+import type { TerminalsContext } from "./service.ts";
 
-type Parts = Pick<Deps, "secrets" | "clock">;
+type Parts = Pick<TerminalsContext, "secrets" | "clock">;
 
 const changesEveryMs = 5 * 60_000;
 /** Time to sign in, look at a document and choose its pages. */

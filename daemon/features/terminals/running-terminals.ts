@@ -1,6 +1,6 @@
 // Runs the terminals of this box: one session each, started and ended as the operator sets them up, with input from readers and keypads.
 import type { Accounting } from "../../accounting.ts";
-import type { Terminals } from "../../deps.ts";
+import type { Terminals } from "./terminal-access.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { CutOff } from "../../domain/cut-off.ts";
 import { displayName, type Queue, type Terminal } from "../../domain/printing.ts";
@@ -8,7 +8,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { TerminalService } from "../../terminals/terminal-service.ts";
-import type { TerminalVisits } from "../scans/terminal-visits.ts";
+import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
 import { textLines } from "../../terminals/text.ts";
 import { pageDue, twoLinePages } from "../../terminals/two-lines.ts";

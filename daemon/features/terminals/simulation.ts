@@ -4,9 +4,9 @@ import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { Picture, Simulation } from "../../deps.ts";
+
 import type { PrinterName } from "../../domain/ids.ts";
-import { refuse } from "../../domain/refusal.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
 import type {
@@ -70,4 +70,29 @@ async function pictureOf(side: PrintedSide, draw: Inspection["picture"]): Promis
   if (side.format !== "application/pdf") return undefined;
   const png = await draw(() => createReadStream(side.file), size, side.page);
   return png && { type: "image/png", data: base64(png), ...(side.monochrome ? { monochrome: true } : {}) };
+}
+
+/** Devices played by hand, for demonstrations and tests (adapters/simulation.ts). */
+export interface Simulation {
+  readonly cards: readonly { readonly name: string; readonly number: string }[];
+  /** The simulated ones among these. */
+  printers(names: readonly PrinterName[]): readonly {
+    readonly name: PrinterName;
+    readonly trouble?: Trouble;
+    readonly sides: readonly { readonly id: string; readonly at: number }[];
+  }[];
+  /** undefined: it is mended. */
+  hinder(printer: PrinterName, trouble: Trouble | undefined): Promise<Refusal | undefined>;
+  /** Picture of a side that came out of one of these printers. */
+  picture(names: readonly PrinterName[], side: string): Promise<Picture | undefined>;
+}
+
+type Trouble = "jam" | "empty" | "off";
+
+export interface Picture {
+  readonly type: "image/png" | "image/jpeg";
+  /** Base64. */
+  readonly data: string;
+  /** Printed in black, whatever the document's colours. */
+  readonly monochrome?: true;
 }

@@ -4,21 +4,21 @@ import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import type { ArchiveRow } from "../../books/index.ts";
-import { beginningOf } from "../reports/days.ts";
-import type { Deps } from "../../deps.ts";
+import { beginningOf } from "../../runtime/days.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { tarEnd, tarFill, tarHead } from "../../runtime/tar.ts";
+import type { Core } from "../../core.ts";
 
 /** Rows read before others get their turn: some 10 ms. */
 const atOnce = 1_000;
 
-export async function archiveOf({ books, zone, clock, status }: Deps, year: number): Promise<FileAnswer> {
+export async function archiveOf({ books, zone, clock, config }: Core, year: number): Promise<FileAnswer> {
   const { first, last, before } = books.archive(
     beginningOf(`${year}-01-01`, zone),
     beginningOf(`${year + 1}-01-01`, zone),
     `${year}-01-01`,
   );
-  const head = `${JSON.stringify({ year, site: (await status()).name, first, last, before })}\n`;
+  const head = `${JSON.stringify({ year, site: config.box.name, first, last, before })}\n`;
   const program = await readFile(new URL("../../books/verify-archive.py", import.meta.url));
   const rows = (): Generator<string> => lines(books.archiveRows(first, last));
   const at = Math.floor(clock.now() / 1_000);

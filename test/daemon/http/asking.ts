@@ -7,6 +7,7 @@ import { type Api, startApi } from "../../../daemon/http/api.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { Role, RoleScope, User } from "../../../daemon/domain/user.ts";
 import { fakeBox, type FakeBox } from "../../fakes/api-box.ts";
+import { webAppOf } from "../../fakes/api-parts.ts";
 
 export type Endpoint =
   | { readonly socketPath: string }
@@ -146,7 +147,11 @@ export async function served(
 ): Promise<ServedBox> {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   prepare(box);
-  const api = await startApi(box.deps, { data, http: { host: "127.0.0.1", port: 0 }, pages: false });
+  const api = await startApi(box.deps, webAppOf(box.deps), {
+    data,
+    http: { host: "127.0.0.1", port: 0 },
+    pages: false,
+  });
   const token = (await readFile(join(data, "secrets", "api-token"), "utf8")).trim();
   return {
     box,

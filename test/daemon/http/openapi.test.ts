@@ -13,7 +13,7 @@ import type { Row } from "../../../daemon/domain/ledger.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import { ask, browser, furnished, screenOf } from "./asking.ts";
 
-const document = openapi("0.1.0");
+const document = openapi(contract, "0.1.0");
 
 function operationOf(name: RouteName, { paths }: ApiDocument = document): Operation {
   const [method = "", path = ""] = name.split(" ");

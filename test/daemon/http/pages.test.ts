@@ -8,6 +8,7 @@ import { startApi } from "../../../daemon/http/api.ts";
 import { pagesAreBuilt } from "../../../daemon/http/pages.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
+import { webAppOf } from "../../fakes/api-parts.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 
@@ -25,7 +26,7 @@ test("each address answers its face; what they are made of is compressed and kep
     displayName: "Ann",
     limited: true,
   });
-  const api = await startApi(deps, { data, http: { host: "127.0.0.1", port: 0 } });
+  const api = await startApi(deps, webAppOf(deps), { data, http: { host: "127.0.0.1", port: 0 } });
   t.after(async () => {
     await api.stop();
     await rm(data, { recursive: true, force: true });
@@ -99,7 +100,7 @@ test("a box that nobody runs yet leads every address to its first steps, until s
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   const { deps, world } = fakeBox();
-  const api = await startApi(deps, { data, http: { host: "127.0.0.1", port: 0 } });
+  const api = await startApi(deps, webAppOf(deps), { data, http: { host: "127.0.0.1", port: 0 } });
   t.after(async () => {
     await api.stop();
     await rm(data, { recursive: true, force: true });

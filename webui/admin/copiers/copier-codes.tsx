@@ -2,7 +2,7 @@
 import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import { IconDownload, IconFileUpload } from "@tabler/icons-react";
 import { useRef, useState } from "react";
-import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { address } from "../../shared/api.ts";
 import { Needs, ProblemNotice } from "../../shared/states.tsx";

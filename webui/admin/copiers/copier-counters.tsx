@@ -1,6 +1,6 @@
 // Shows what a copier's counters tell apart, what proves each, and what is unknown.
 import { Stack, Text } from "@mantine/core";
-import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 

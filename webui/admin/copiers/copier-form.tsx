@@ -2,7 +2,7 @@
 import { Button, Checkbox, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

@@ -2,7 +2,7 @@
 import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { PriceView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";

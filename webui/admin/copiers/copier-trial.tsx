@@ -1,7 +1,7 @@
 // Trial of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy, and sees what was counted; then the lock.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
-import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

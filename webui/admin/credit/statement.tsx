@@ -3,7 +3,7 @@ import { Anchor, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type { StatementRow } from "../../../daemon/features/system/routes/box.ts";
+import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
 import { ask } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { When } from "../../shared/when.tsx";

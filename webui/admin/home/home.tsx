@@ -4,7 +4,7 @@ import { IconAlertTriangle, IconBulb, IconChevronRight, IconCircleCheck } from "
 import { useQuery } from "@tanstack/react-query";
 import { useContext, useState } from "react";
 import { Link } from "wouter";
-import type { FindingView, StatusView } from "../../../daemon/features/system/routes/box.ts";
+import type { FindingView, StatusView } from "../../../daemon/features/system/routes/status.ts";
 import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { Empty } from "../../shared/empty.tsx";

@@ -1,6 +1,6 @@
 // Permissions of the signed-in user: what they may not do is not shown.
 import type { ReactNode } from "react";
-import type { SessionView } from "../../../daemon/features/people/routes/people.ts";
+import type { SessionView } from "../../../daemon/features/sign-in/routes/session.ts";
 import { useSession } from "../../shared/session.tsx";
 
 export type Permission = SessionView["permissions"][number];

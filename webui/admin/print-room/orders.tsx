@@ -3,7 +3,7 @@ import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { OrderView } from "../../../daemon/features/print-room/routes/orders.ts";
+import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { useAct, useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

@@ -5,7 +5,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";

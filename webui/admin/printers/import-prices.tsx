@@ -6,7 +6,7 @@ import type {
   PriceFieldName,
   PriceListPreview,
 } from "../../../daemon/features/directories/routes/imports.ts";
-import type { PriceView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,6 +1,6 @@
 // Asks for the capabilities of a printer that reports none: they become part of its address.
 import { Checkbox, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 
 const languages = [

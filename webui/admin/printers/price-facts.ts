@@ -1,5 +1,5 @@
 // Lines of a price profile, beside the former or coming ones.
-import type { PriceView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import type { Words } from "../../shared/words.tsx";

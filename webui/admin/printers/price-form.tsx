@@ -15,7 +15,7 @@ import { IconCalendarEvent } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type { PriceView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

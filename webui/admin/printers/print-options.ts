@@ -1,6 +1,6 @@
 // Print options in the console: those that several printers have between them.
 import type { OptionChoiceView } from "../../../daemon/features/printers/routes/print-options.ts";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 
 export type OptionName = OptionChoiceView["name"];
 

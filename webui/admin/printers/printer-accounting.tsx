@@ -1,6 +1,6 @@
 // Fields for the accounting code that a printer wants with each job. The code is typed here and never shown again.
 import { NativeSelect, PasswordInput, Stack, Switch, TextInput } from "@mantine/core";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 
 type Make = NonNullable<PrinterView["accounting"]>["make"];

@@ -1,7 +1,7 @@
 // Last answer of a printer, and the acts on it.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconFileText, IconRefresh, IconRuler2, IconTrash } from "@tabler/icons-react";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { reasonSentence } from "../../../daemon/words/reasons.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

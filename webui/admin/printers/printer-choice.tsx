@@ -2,7 +2,7 @@
 import { Select, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { toneOfPrinter } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { printersAsked } from "../parts/queries.ts";

@@ -1,7 +1,7 @@
 // Groups of printers that one printer is in: access rights apply to them.
 import { TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,6 +1,6 @@
 // Fields for the use of a printer: its hours, what a card needs there, and confidential documents.
 import { Chip, Group, Input, Stack, Switch, TextInput } from "@mantine/core";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 

@@ -1,6 +1,6 @@
 // The trays, paper types, bins and finishes that a printer has, and the paper in its trays.
 import { Accordion } from "@mantine/core";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";

@@ -1,7 +1,8 @@
 // Compatibility of one printer: the queues whose documents it can print, each with the other printers that do.
 import { Checkbox, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { PrinterView, QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -3,7 +3,7 @@ import { Anchor, Group, Select, Table, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

@@ -1,6 +1,6 @@
 // Form for a printer's own SNMP version 3 user. Its passwords are typed here and never shown again.
 import { Button, Fieldset, Group, NativeSelect, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 import type { SnmpAuthentication, SnmpFields } from "./snmp-typed.ts";
 

@@ -2,7 +2,7 @@
 import { Tabs } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Anew } from "../parts/conflict.tsx";
 import { RightsTable } from "../limits/rights.tsx";

@@ -1,6 +1,6 @@
 // Word for a printer's state, the same on every page.
 import { useCallback } from "react";
-import type { TerminalView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;

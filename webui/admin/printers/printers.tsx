@@ -4,12 +4,10 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type {
-  PriceView,
-  PrinterView,
-  QueueView,
-  TerminalView,
-} from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { reasonSentence } from "../../../daemon/words/reasons.ts";
 import { State, toneOfPrinter } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";

@@ -3,7 +3,7 @@ import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInpu
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -2,7 +2,7 @@
 import { Button, Group, Radio, Select, Stack, Switch } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";

@@ -1,6 +1,6 @@
 // Switches a queue's mode in its list with one click, and back with another.
 import { SegmentedControl, Text } from "@mantine/core";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAct } from "../../shared/act.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useUndo } from "../../shared/undo.tsx";

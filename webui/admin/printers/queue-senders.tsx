@@ -1,6 +1,6 @@
 // Choice of who can print to a queue, and of the computers whose users have nothing to confirm.
 import { Radio, Stack, TagsInput } from "@mantine/core";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
 type IdentityNeeded = QueueView["least"];

@@ -4,7 +4,7 @@ import { IconAlertTriangle, IconCircleCheck, IconPlus } from "@tabler/icons-reac
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,5 +1,5 @@
 // Typed SNMP version 3 user of a printer.
-import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 
 export type SnmpAuthentication = NonNullable<NonNullable<PrinterView["snmp"]>["authentication"]>;
 

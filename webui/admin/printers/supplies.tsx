@@ -1,6 +1,6 @@
 // Toner, ink, waste box and paper of a printer: a bar for each, its level in figures, and a word for low ones.
 import { Group, Stack, Text, Title } from "@mantine/core";
-import type { PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printers.ts";
 import { paperLevelText, trayName } from "../../../daemon/words/paper-levels.ts";
 import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
 import { State } from "../../shared/states.tsx";

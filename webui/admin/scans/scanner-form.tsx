@@ -2,7 +2,7 @@
 import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ScannerView } from "../../../daemon/features/scans/routes/scans.ts";
+import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -6,7 +6,7 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import type { ScannerView } from "../../../daemon/features/scans/routes/scans.ts";
+import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { ask } from "../../shared/api.ts";
 import { State } from "../../shared/states.tsx";

@@ -1,6 +1,6 @@
 // Condition of the box, in plain words.
 import { Text } from "@mantine/core";
-import type { StatusView } from "../../../daemon/features/system/routes/box.ts";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { State } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";

@@ -3,7 +3,7 @@ import { Anchor, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type { StatusView } from "../../../daemon/features/system/routes/box.ts";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { fill, isKey } from "../../../daemon/words/index.ts";
 import { State } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";

@@ -1,7 +1,7 @@
 // Devices of a terminal, their condition, and when each was last heard. Card numbers are never shown.
 import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useState } from "react";
-import type { TerminalView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { State, ProblemNotice } from "../../shared/states.tsx";

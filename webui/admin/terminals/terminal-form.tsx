@@ -1,8 +1,8 @@
 // Form for a terminal: its name and the printers beside it.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { PluggedInView } from "../../../daemon/features/printers/routes/discovery.ts";
-import type { TerminalView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

@@ -4,7 +4,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type { TerminalView } from "../../../daemon/features/printers/routes/printing.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";

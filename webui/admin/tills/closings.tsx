@@ -4,7 +4,7 @@ import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { useSearchParams } from "wouter";
-import type { TillLineView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
 import { ask } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";

@@ -1,7 +1,7 @@
 // Coin acceptors at terminals: what each holds by the ledger, money without an owner, and the count when one is emptied.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

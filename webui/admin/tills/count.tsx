@@ -1,7 +1,7 @@
 // Forms that take money out of a till: to the accountant, and the count at the end of the day.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

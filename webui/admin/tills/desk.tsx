@@ -4,7 +4,7 @@ import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type { TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Empty } from "../../shared/empty.tsx";

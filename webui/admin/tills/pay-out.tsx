@@ -1,7 +1,7 @@
 // Gives credit back in cash, at tills that may.
 import { Button, Group, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

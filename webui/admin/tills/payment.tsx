@@ -12,7 +12,7 @@ import {
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

@@ -3,11 +3,7 @@ import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Toolti
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type {
-  HandedReceiptView,
-  TillReceiptView,
-  TillView,
-} from "../../../daemon/features/tills/routes/tills.ts";
+import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

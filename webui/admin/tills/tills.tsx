@@ -1,7 +1,7 @@
 // Tills of all boxes, and the form that sets one up.
 import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

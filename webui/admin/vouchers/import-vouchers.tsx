@@ -3,10 +3,7 @@ import { Alert, Button, Group, Select, Stack, Table } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import type {
-  VoucherFieldName,
-  VoucherListPreview,
-} from "../../../daemon/features/vouchers/routes/vouchers.ts";
+import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
 import { useState } from "react";
 import { useAct } from "../../shared/act.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,7 +1,7 @@
 // Redeems a voucher that a user brings to the desk.
 import { Button, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { TillPersonView } from "../../../daemon/features/tills/routes/tills.ts";
+import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -3,7 +3,7 @@ import { Alert, Button, Group, NumberInput, Stack, TextInput } from "@mantine/co
 import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes/vouchers.ts";
+import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";

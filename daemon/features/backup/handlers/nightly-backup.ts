@@ -15,12 +15,12 @@ import { serverOf, typedFolder } from "../../../domain/scan.ts";
 import { backupFailureFacts } from "../../../words/backup-failure.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { nightlyBackupRoutes, NightlyBackupView } from "../routes/nightly-backup.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { BackupContext } from "../service.ts";
 
 const usual = { at: "02:00", keep: 14 };
 
-export const nightlyBackupHandlers: Handlers<typeof nightlyBackupRoutes> = {
+export const nightlyBackupHandlers: Handlers<typeof nightlyBackupRoutes, BackupContext> = {
   "GET /api/v1/nightly-backup": (deps, { language }) => viewOf(deps, language),
 
   "PUT /api/v1/nightly-backup": async (deps, { by, body, language }) => {
@@ -63,7 +63,7 @@ interface TypedPlan extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | 
 
 /** Refused where nothing could be written, or where the password of one server would go to another. */
 async function planOf(
-  deps: Deps,
+  deps: BackupContext,
   before: NightlyBackup | undefined,
   typed: TypedPlan,
 ): Promise<BackupPlan | Refusal> {
@@ -95,7 +95,7 @@ function folderTyped(typed: string): string {
   return path.startsWith("/") ? resolve(path) : path;
 }
 
-function viewOf({ accounting, clock }: Deps, language: Language): NightlyBackupView {
+function viewOf({ accounting, clock }: BackupContext, language: Language): NightlyBackupView {
   const backup = accounting.ask({ name: "nightly-backup" });
   if (!backup) return { version: 0, running: false };
   const { at, folder, user, keep, otherDisk = false, paused = false, version = 1, files, failure } = backup;

@@ -3,8 +3,9 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { restoreRoutes } from "../routes/restore.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { BackupContext } from "../service.ts";
 
-export const restoreHandlers: Handlers<typeof restoreRoutes> = {
+export const restoreHandlers: Handlers<typeof restoreRoutes, BackupContext> = {
   "GET /api/v1/restore": async ({ restores }) => {
     const brought = await restores.brought();
     return {
@@ -34,7 +35,7 @@ export const restoreHandlers: Handlers<typeof restoreRoutes> = {
       const proved = await deps.signIn.byPassword(me.login, body.password ?? "", browser.address);
       if (isRefusal(proved)) return proved;
     }
-    const { startedAt } = await deps.status();
+    const { startedAt } = deps;
     const refused = await deps.restores.begin({ id: body.id, name: body.name, by });
     if (isRefusal(refused)) return refused;
     deps.log.warn("a restore was asked for", { by: by.name });

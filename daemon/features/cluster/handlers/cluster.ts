@@ -1,10 +1,10 @@
 // Cluster: lists its boxes and starts the acts of `daemon/boxes/`, each logged with its author.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { clusterRoutes } from "../routes/cluster.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { ClusterContext } from "../service.ts";
 
-export const clusterHandlers: Handlers<typeof clusterRoutes> = {
+export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
   "GET /api/v1/outage": ({ cutOff }) => {
     const since = cutOff.since();
     return since === undefined ? {} : { since };
@@ -52,8 +52,8 @@ export const clusterHandlers: Handlers<typeof clusterRoutes> = {
 };
 
 /** Time at which the box was started: a client that waits for a restart asks until it changes. */
-async function begun(deps: Deps, act: () => ReturnType<Deps["cluster"]["leave"]>) {
-  const { startedAt } = await deps.status(); // a moment after the act the box stops
+async function begun(deps: ClusterContext, act: () => ReturnType<ClusterContext["cluster"]["leave"]>) {
+  const { startedAt } = deps; // a moment after the act the box stops
   const refused = await act();
   return isRefusal(refused) ? refused : { startedAt };
 }

@@ -7,8 +7,9 @@ import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
 import type { invitationRoutes } from "../routes/invitations.ts";
 import { freeName } from "../../printers/handlers/discovery.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { ClusterContext } from "../service.ts";
 
-export const invitationHandlers: Handlers<typeof invitationRoutes> = {
+export const invitationHandlers: Handlers<typeof invitationRoutes, ClusterContext> = {
   "GET /api/v1/cluster/invitations": ({ cluster }) => ({
     boxes: [...cluster.invitations()].sort((a, b) => a.name.localeCompare(b.name)),
   }),

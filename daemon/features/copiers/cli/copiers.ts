@@ -1,6 +1,6 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import { readFile } from "node:fs/promises";
-import type { CopierView } from "../routes/copiers.ts";
+import type { CopierView } from "../routes.ts";
 import { defined } from "../../../domain/defined.ts";
 import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../../domain/copier.ts";
 import type { BoxId } from "../../../domain/ids.ts";

@@ -1,7 +1,7 @@
 // Commands `ledger`: asked of the running box, or read from the data directory of a stopped one.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { StatementRow } from "../../system/routes/box.ts";
+import type { StatementRow } from "../routes/ledger.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { mistakeCommands } from "./book-mistakes.ts";

@@ -7,8 +7,8 @@ import { isFault } from "../../../runtime/faults.ts";
 import { formatMoney } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
 import type { bookMistakeRoutes, MistakeView } from "../routes/book-mistakes.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { Core } from "../../../core.ts";
 
 export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
   "GET /api/v1/ledger/mistakes": async (deps, { query: { skip, limit } }) => {
@@ -40,7 +40,7 @@ export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
   },
 };
 
-function mistakeView({ books }: Deps, mistake: BookMistake): MistakeView {
+function mistakeView({ books }: Core, mistake: BookMistake): MistakeView {
   const { seq: number, vat, ...rest } = mistake;
   const login = books.entry(mistake.row)?.row.login || undefined;
   return {
@@ -66,7 +66,7 @@ const patienceMs = 1_000;
 const maxNamed = 5;
 
 /** Findings about wrong VAT, and about tills whose lines keep the archive from verifying. */
-export async function mistakeFindings(deps: Deps, language: Language): Promise<readonly MistakeFinding[]> {
+export async function mistakeFindings(deps: Core, language: Language): Promise<readonly MistakeFinding[]> {
   const all = await reviewWithin(deps, patienceMs);
   if (!all) return [{ level: "advice", code: "books-in-review" }];
   const named = (names: readonly string[]): string =>
@@ -88,7 +88,7 @@ export async function mistakeFindings(deps: Deps, language: Language): Promise<r
 }
 
 /** undefined: the review has not ended yet. A damaged ledger is a finding of its own. */
-function reviewWithin({ books, clock }: Deps, ms: number): Promise<readonly BookMistake[] | undefined> {
+function reviewWithin({ books, clock }: Core, ms: number): Promise<readonly BookMistake[] | undefined> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(ms, () => resolve(undefined));
     books

@@ -5,8 +5,8 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { sentence } from "../../../words/refusals.ts";
 import type { DebtorView, debtRoutes } from "../routes/debts.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { asksProof } from "../../sign-in/handlers/session.ts";
-import { noSuchUser } from "../../people/handlers/users.ts";
+import { noSuchUser } from "../../../http/find-user.ts";
+import { sumOf } from "../../../http/approvals/act-size.ts";
 
 /** People on one list; the smaller debts follow as the larger ones are settled. */
 const maxListed = 1_000;
@@ -33,31 +33,33 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     return { people, count, total };
   },
 
-  "POST /api/v1/debts/settlements": async (
-    deps,
-    { body: { people, how, reason }, by, id, session, language },
-  ) => {
-    const total = people.reduce((sum, { amount }) => sum + amount, 0);
-    const unproven = asksProof(deps, session, total);
-    if (unproven) return unproven;
-    const failed: { name: string; sentence: string }[] = [];
-    const settled: number[] = [];
-    for (const { id: user, amount } of people) {
-      const name = deps.accounting.ask({ name: "user", id: user })?.name;
-      const command = {
-        name: "settle-debt",
-        by,
-        id: `${id}.${user}` as CommandId,
-        user,
-        amount,
-        how,
-        reason,
-      } as const;
-      const outcome = name === undefined ? noSuchUser(user) : await deps.accounting.propose(command);
-      if (isRefusal(outcome))
-        failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
-      else settled.push(amount);
-    }
-    return { settled: settled.length, amount: settled.reduce((sum, amount) => sum + amount, 0), failed };
+  "POST /api/v1/debts/settlements": {
+    measure: (_, { body: { people } }) => ({
+      kind: "credit",
+      people: people.length,
+      amount: sumOf(people.map(({ amount }) => amount)),
+    }),
+    amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
+    handle: async (deps, { body: { people, how, reason }, by, id, language }) => {
+      const failed: { name: string; sentence: string }[] = [];
+      const settled: number[] = [];
+      for (const { id: user, amount } of people) {
+        const name = deps.accounting.ask({ name: "user", id: user })?.name;
+        const command = {
+          name: "settle-debt",
+          by,
+          id: `${id}.${user}` as CommandId,
+          user,
+          amount,
+          how,
+          reason,
+        } as const;
+        const outcome = name === undefined ? noSuchUser(user) : await deps.accounting.propose(command);
+        if (isRefusal(outcome))
+          failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
+        else settled.push(amount);
+      }
+      return { settled: settled.length, amount: settled.reduce((sum, amount) => sum + amount, 0), failed };
+    },
   },
 };

@@ -11,11 +11,12 @@ import type {
   MyRefundRequestView,
   RefundRequestView,
 } from "../routes/given-back.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { chargesOfJob } from "../refunds.ts";
-import { asksProof } from "../../sign-in/handlers/session.ts";
-import { noSuchUser } from "../../people/handlers/users.ts";
+import { noSuchUser } from "../../../http/find-user.ts";
+import type { Core } from "../../../core.ts";
+import type { Money } from "../../../domain/money.ts";
+import { sumOf } from "../../../http/approvals/act-size.ts";
 
 export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
   "GET /api/v1/me/refund-requests": (deps, { me }) => ({
@@ -62,36 +63,26 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
       .flatMap((request) => requestView(deps, request) ?? []),
   }),
 
-  "PUT /api/v1/refund-requests/{reservation}": async (
-    deps,
-    { params: { reservation }, body, by, session },
-  ) => {
-    const request = deps.accounting
-      .ask({ name: "refund-requests" })
-      .find((each) => each.reservation === reservation);
-    const before = request && requestView(deps, request);
-    if (!request || !before) return refuse("no-such-thing", { kind: "refund request", name: reservation });
-    const job = deps.books.endedJob(request.job as JobId);
-    const charge = job && chargesOfJob(deps, job).find(({ id }) => id === reservation);
-    if (!charge) return refuse("no-such-thing", { kind: "refund request", name: reservation });
-    const wanted = body.pages ?? (body.amount === undefined ? request.pages : undefined);
-    const pages = wanted === undefined ? undefined : Math.min(wanted, request.printed);
-    const amount = body.amount ?? priceOfPages(charge, charge.whole, pages ?? request.pages);
-    const unproven = asksProof(deps, session, amount);
-    if (unproven) return unproven;
-    const decided = await deps.accounting.propose({
-      name: "decide-refund",
-      by,
-      user: request.user,
-      reservation: reservation as ReservationId,
-      amount,
-      reason: body.reason,
-      ...defined({ pages, order: orderOfCharge(charge.charge) }),
-      // An amount of 0 that the operator gives refuses the request.
-      ...(amount === 0 && body.amount === undefined ? { granted: true } : {}),
-      ...(before.title === "" ? {} : { title: before.title }),
-    });
-    return isRefusal(decided) ? decided : (requestView(deps, decided) ?? before);
+  "PUT /api/v1/refund-requests/{reservation}": {
+    amount: (deps, { params, body }) => planDecision(deps, params.reservation, body)?.amount ?? 0,
+    handle: async (deps, { params: { reservation }, body, by }) => {
+      const plan = planDecision(deps, reservation, body);
+      if (!plan) return refuse("no-such-thing", { kind: "refund request", name: reservation });
+      const { request, before, charge, pages, amount } = plan;
+      const decided = await deps.accounting.propose({
+        name: "decide-refund",
+        by,
+        user: request.user,
+        reservation: reservation as ReservationId,
+        amount,
+        reason: body.reason,
+        ...defined({ pages, order: orderOfCharge(charge.charge) }),
+        // An amount of 0 that the operator gives refuses the request.
+        ...(amount === 0 && body.amount === undefined ? { granted: true } : {}),
+        ...(before.title === "" ? {} : { title: before.title }),
+      });
+      return isRefusal(decided) ? decided : (requestView(deps, decided) ?? before);
+    },
   },
 
   "GET /api/v1/pay-outs": (deps) => {
@@ -99,27 +90,31 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
     return { people, total: people.reduce((sum, { amount }) => sum + amount, 0) };
   },
 
-  "POST /api/v1/pay-outs": async (deps, { body: { people, reference }, by, id, session, language }) => {
-    const unproven = asksProof(
-      deps,
-      session,
-      people.reduce((sum, { amount }) => sum + amount, 0),
-    );
-    if (unproven) return unproven;
-    const failed: { name: string; sentence: string }[] = [];
-    const done: number[] = [];
-    for (const { id: user, amount } of people) {
-      const name = deps.accounting.ask({ name: "user", id: user })?.name;
-      const own = `${id}.${user}` as CommandId;
-      const outcome =
-        name === undefined
-          ? noSuchUser(user)
-          : await deps.accounting.propose({ name: "pay-out", by, id: own, user, amount, reason: reference });
-      if (isRefusal(outcome))
-        failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
-      else done.push(amount);
-    }
-    return { paid: done.length, amount: done.reduce((sum, amount) => sum + amount, 0), failed };
+  "POST /api/v1/pay-outs": {
+    amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
+    handle: async (deps, { body: { people, reference }, by, id, language }) => {
+      const failed: { name: string; sentence: string }[] = [];
+      const done: number[] = [];
+      for (const { id: user, amount } of people) {
+        const name = deps.accounting.ask({ name: "user", id: user })?.name;
+        const own = `${id}.${user}` as CommandId;
+        const outcome =
+          name === undefined
+            ? noSuchUser(user)
+            : await deps.accounting.propose({
+                name: "pay-out",
+                by,
+                id: own,
+                user,
+                amount,
+                reason: reference,
+              });
+        if (isRefusal(outcome))
+          failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
+        else done.push(amount);
+      }
+      return { paid: done.length, amount: done.reduce((sum, amount) => sum + amount, 0), failed };
+    },
   },
 
   "GET /api/v1/transfers": ({ accounting }) => ({ open: accounting.ask({ name: "transfers" }) }),
@@ -129,7 +124,7 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
 };
 
 const myView = (
-  { books }: Deps,
+  { books }: Core,
   { user: _user, decision, ...request }: RefundRequest,
 ): MyRefundRequestView => ({
   ...request,
@@ -138,7 +133,7 @@ const myView = (
 });
 
 /** A request for a refund with its user. undefined: the caller may not see that user. */
-function requestView(deps: Deps, request: RefundRequest): RefundRequestView | undefined {
+function requestView(deps: Core, request: RefundRequest): RefundRequestView | undefined {
   const user = deps.accounting.ask({ name: "user", id: request.user });
   return user && { ...myView(deps, request), login: user.login, name: user.name };
 }
@@ -146,7 +141,7 @@ function requestView(deps: Deps, request: RefundRequest): RefundRequestView | un
 /** People on one list: with more, the accountant pays the first ones first. */
 const mostLeavers = 1_000;
 
-function leavers({ accounting }: Deps): LeaverView[] {
+function leavers({ accounting }: Core): LeaverView[] {
   const { users } = accounting.ask({
     name: "people",
     sort: "login",
@@ -159,4 +154,24 @@ function leavers({ accounting }: Deps): LeaverView[] {
     const { own = 0 } = accounting.ask({ name: "user-credit", user: id as UserId }) ?? {};
     return own > 0 ? [{ id, login, name, ...defined({ department }), amount: own }] : [];
   });
+}
+
+/** Finds a refund request with its charge, and the pages and amount that an operator's decision grants. */
+function planDecision(
+  deps: Core,
+  reservation: string,
+  body: { readonly pages?: number; readonly amount?: Money },
+) {
+  const request = deps.accounting
+    .ask({ name: "refund-requests" })
+    .find((each) => each.reservation === reservation);
+  const before = request && requestView(deps, request);
+  if (!request || !before) return undefined;
+  const job = deps.books.endedJob(request.job as JobId);
+  const charge = job && chargesOfJob(deps, job).find(({ id }) => id === reservation);
+  if (!charge) return undefined;
+  const wanted = body.pages ?? (body.amount === undefined ? request.pages : undefined);
+  const pages = wanted === undefined ? undefined : Math.min(wanted, request.printed);
+  const amount = body.amount ?? priceOfPages(charge, charge.whole, pages ?? request.pages);
+  return { request, before, charge, pages, amount };
 }

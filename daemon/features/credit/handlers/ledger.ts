@@ -3,11 +3,11 @@ import { defined } from "../../../domain/defined.ts";
 import { type AccountId, type BoxId, type JobId, type RowId, userAccount } from "../../../domain/ids.ts";
 import type { MoneyRow } from "../../../domain/ledger.ts";
 import type { Language } from "../../../words/index.ts";
-import type { StatementRow, ledgerRoutes } from "../../system/routes/box.ts";
+import type { StatementRow, ledgerRoutes } from "../routes/ledger.ts";
 import { reasonOf } from "../credit-parts.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { withFormer } from "../../people/handlers/users.ts";
+import { withFormer } from "../../../http/find-user.ts";
+import type { Core } from "../../../core.ts";
 
 export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
   "GET /api/v1/ledger/rows": ({ books }) => books.dump(),
@@ -63,12 +63,12 @@ export const statementRows = (
   );
 
 /** Name of an actor as people read it: a box has one beside its id. */
-export const actorName = ({ accounting }: Pick<Deps, "accounting">, by: string): string =>
+export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>
   accounting.ask({ name: "box", id: by as BoxId })?.name ?? by;
 
 /** A charge, and what was given back of it, are known by what was printed; what never came out went back with the charge alone. */
 export function ofJob(
-  deps: Deps,
+  deps: Core,
   { job: id, kind }: { readonly job?: string; readonly kind: string },
 ): Pick<StatementRow, "title" | "printer" | "refunded"> {
   const job = id === undefined ? undefined : deps.books.endedJob(id as JobId);

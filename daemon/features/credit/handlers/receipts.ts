@@ -6,12 +6,12 @@ import type { MoneyRow } from "../../../domain/ledger.ts";
 import { refuse } from "../../../domain/refusal.ts";
 import { addVat, listVat, type VatTotal } from "../../../domain/vat.ts";
 import type { receiptRoutes, VatMonthView } from "../routes/receipts.ts";
-import { beginningOf } from "../../reports/days.ts";
-import type { Deps } from "../../../deps.ts";
+import { beginningOf } from "../../../runtime/days.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { ofJob } from "./ledger.ts";
-import { viewed } from "./my-history.ts";
+import { viewed } from "../../jobs/handlers/my-history.ts";
 import { refundRowOf } from "../refunds.ts";
+import type { Core } from "../../../core.ts";
 
 export const receiptHandlers: Handlers<typeof receiptRoutes> = {
   "GET /api/v1/me/receipt": (deps, { me, query }) => {
@@ -69,7 +69,7 @@ export const receiptHandlers: Handlers<typeof receiptRoutes> = {
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
 
 /** A correcting entry counts in the month of the row that it names. */
-function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Deps["books"]): void {
+function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Core["books"]): void {
   for (const vat of listVat(row)) addVat(totals, vat);
   if (row.means !== undefined || row.till !== undefined || row.kind === "top-up")
     for (const vat of books.correctedVat(row.id)) addVat(totals, vat, row.means === "online");

@@ -9,29 +9,39 @@ import { type Language, say } from "../../../words/index.ts";
 import type { ImportPreview, importRoutes } from "../routes/imports.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { rowSentences } from "../../../http/refused-rows.ts";
-import { withAnybody } from "../../people/handlers/users.ts";
+import { withAnybody } from "../../../http/find-user.ts";
+import type { DirectoriesContext } from "../service.ts";
+import { raisedCredit } from "../../../http/approvals/act-size.ts";
 
 const mostShown = 1000;
 
-export const importHandlers: Handlers<typeof importRoutes> = {
+export const importHandlers: Handlers<typeof importRoutes, DirectoriesContext> = {
   "POST /api/v1/imports/preview": async ({ importer }, { document, query, language }) => {
     const read = await importer.preview(document, { fields: query.columns, from: query.from });
     return isRefusal(read) ? read : previewOf(read, language);
   },
 
-  "POST /api/v1/imports": async ({ importer }, { document, query, by, language }) => {
-    const imported = await importer.run(document, by, {
-      fields: query.columns,
-      from: query.from,
-      reason: say(language, `import.opening.${query.from}`),
-    });
-    return isRefusal(imported)
-      ? imported
-      : {
-          ...imported,
-          ignored: [...imported.ignored],
-          refused: imported.refused.map((row) => told(language, row)),
-        };
+  "POST /api/v1/imports": {
+    measure: async ({ importer }, { document, query }) => {
+      const read = await importer.preview(document, { fields: query.columns, from: query.from });
+      if (isRefusal(read)) return undefined;
+      const { plan, credit: sums } = read;
+      return { kind: "import", people: plan.added.length + plan.changed.length, ...raisedCredit(sums) };
+    },
+    handle: async ({ importer }, { document, query, by, language }) => {
+      const imported = await importer.run(document, by, {
+        fields: query.columns,
+        from: query.from,
+        reason: say(language, `import.opening.${query.from}`),
+      });
+      return isRefusal(imported)
+        ? imported
+        : {
+            ...imported,
+            ignored: [...imported.ignored],
+            refused: imported.refused.map((row) => told(language, row)),
+          };
+    },
   },
 
   "POST /api/v1/imports/accounts/preview": async ({ accountImporter }, { document, query, language }) => {
@@ -44,11 +54,23 @@ export const importHandlers: Handlers<typeof importRoutes> = {
     };
   },
 
-  "POST /api/v1/imports/accounts": async ({ accountImporter }, { document, query, by, language }) => {
-    const imported = await accountImporter.run(document, by, choicesOf(query));
-    return isRefusal(imported)
-      ? imported
-      : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
+  "POST /api/v1/imports/accounts": {
+    measure: async ({ accountImporter }, { document, query }) => {
+      const read = await accountImporter.preview(document, {
+        fields: query.columns,
+        kind: query.kind,
+        span: query.span,
+      });
+      return isRefusal(read)
+        ? undefined
+        : { kind: "import", people: read.members, ...raisedCredit(read.credit) };
+    },
+    handle: async ({ accountImporter }, { document, query, by, language }) => {
+      const imported = await accountImporter.run(document, by, choicesOf(query));
+      return isRefusal(imported)
+        ? imported
+        : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
+    },
   },
 
   "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {

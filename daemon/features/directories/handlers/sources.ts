@@ -4,7 +4,7 @@ import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source, SourceRun } from "../../../domain/source.ts";
 import { directoryOptions, presets, presetValues } from "../sources/directory-options.ts";
-import { listOptions } from "../sources/list-options.ts";
+import { listOptions, type ListOptions } from "../sources/list-options.ts";
 import type { CheckedPerson, PersonProblem } from "../sources/source-person.ts";
 import {
   isSourceProblem,
@@ -14,13 +14,14 @@ import {
 } from "../sources/source-problem.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "../routes/sources.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { type ActSize, sumOf } from "../../../http/approvals/act-size.ts";
+import type { DirectoriesContext } from "../service.ts";
 
 const mostNames = 100;
 const mostRefused = 1_000;
 
-export const sourceHandlers: Handlers<typeof sourceRoutes> = {
+export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> = {
   "GET /api/v1/sources": (deps, { language }) => ({
     sources: deps.accounting.ask({ name: "sources" }).map((source) => sourceView(deps, source, language)),
     presets: presets.map((name) => ({ name, ...presetValues[name] })),
@@ -35,25 +36,28 @@ export const sourceHandlers: Handlers<typeof sourceRoutes> = {
     };
   },
 
-  "PUT /api/v1/sources/{source}": async (deps, { params, body, by, language }) => {
-    const before = deps.accounting.ask({ name: "source", source: params.source });
-    const { directory, list, password, version, ...rest } = body;
-    const options = directory ?? (list && { box: deps.box, ...list });
-    const kind = directory ? "directory" : list ? "list" : before?.kind;
-    if (kind === undefined || (directory && list)) return refuse("bad-input", { field: "directory" });
-    const set = await deps.accounting.propose({
-      name: "set-source",
-      by,
-      source: {
-        name: params.source,
-        kind,
-        ...rest,
-        ...(options ? { options } : {}),
-        ...sealed(deps, password),
-      },
-      ...defined({ version }),
-    });
-    return isRefusal(set) ? set : sourceView(deps, set, language);
+  "PUT /api/v1/sources/{source}": {
+    measure: (deps, { params, body }) => body.list && listedCredit(deps, params.source, body.list),
+    handle: async (deps, { params, body, by, language }) => {
+      const before = deps.accounting.ask({ name: "source", source: params.source });
+      const { directory, list, password, version, ...rest } = body;
+      const options = directory ?? (list && { box: deps.box, ...list });
+      const kind = directory ? "directory" : list ? "list" : before?.kind;
+      if (kind === undefined || (directory && list)) return refuse("bad-input", { field: "directory" });
+      const set = await deps.accounting.propose({
+        name: "set-source",
+        by,
+        source: {
+          name: params.source,
+          kind,
+          ...rest,
+          ...(options ? { options } : {}),
+          ...sealed(deps, password),
+        },
+        ...defined({ version }),
+      });
+      return isRefusal(set) ? set : sourceView(deps, set, language);
+    },
   },
 
   "DELETE /api/v1/sources/{source}": async (deps, { params, by }) => {
@@ -109,32 +113,41 @@ export const sourceHandlers: Handlers<typeof sourceRoutes> = {
     return isRefusal(begun) ? begun : source ? sourceView(deps, source, language) : unknown(params.source);
   },
 
-  "POST /api/v1/sources/{source}/file": async (deps, { params, by, document, language }) => {
-    const { accounting, box, sources } = deps;
-    const before = accounting.ask({ name: "source", source: params.source });
-    if (before?.kind === "directory")
-      return refuse("already-exists", { kind: "source", name: params.source });
-    const file = (before && listOptions.safeParse(before.options).data?.file) ?? params.source;
-    const kept = await sources.keepFile(file, document);
-    if (kept) return kept;
-    const options = { ...before?.options, box, file };
-    const source = await accounting.propose({
-      name: "set-source",
-      by,
-      source: { name: params.source, kind: "list", options },
-    });
-    if (isRefusal(source)) return source;
-    const begun = await sources.run(params.source, { by, full: true });
-    return isRefusal(begun) ? begun : sourceView(deps, source, language);
+  "POST /api/v1/sources/{source}/file": {
+    measure: (deps, { params: { source }, document }) => {
+      const options = listOptions.safeParse(deps.accounting.ask({ name: "source", source })?.options).data;
+      return listedCredit(deps, source, options ?? { file: source }, document);
+    },
+    handle: async (deps, { params, by, document, language }) => {
+      const { accounting, box, sources } = deps;
+      const before = accounting.ask({ name: "source", source: params.source });
+      if (before?.kind === "directory")
+        return refuse("already-exists", { kind: "source", name: params.source });
+      const file = (before && listOptions.safeParse(before.options).data?.file) ?? params.source;
+      const kept = await sources.keepFile(file, document);
+      if (kept) return kept;
+      const options = { ...before?.options, box, file };
+      const source = await accounting.propose({
+        name: "set-source",
+        by,
+        source: { name: params.source, kind: "list", options },
+      });
+      if (isRefusal(source)) return source;
+      const begun = await sources.run(params.source, { by, full: true });
+      return isRefusal(begun) ? begun : sourceView(deps, source, language);
+    },
   },
 };
 
 const unknown = (name: string) => refuse("no-such-thing", { kind: "source", name });
 
-const sealed = ({ secrets }: Deps, password: string | undefined): Pick<Source, "secret"> | object =>
+const sealed = (
+  { secrets }: DirectoriesContext,
+  password: string | undefined,
+): Pick<Source, "secret"> | object =>
   password === undefined ? {} : { secret: password === "" ? "" : secrets.seal(password) };
 
-function sourceView(deps: Deps, source: Source, language: Language): SourceView {
+function sourceView(deps: DirectoriesContext, source: Source, language: Language): SourceView {
   const run = deps.accounting.ask({ name: "run", source: source.name });
   const { name, title, kind, order, domains = [], paused = false, secret, options, version = 1 } = source;
   const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
@@ -154,7 +167,11 @@ function sourceView(deps: Deps, source: Source, language: Language): SourceView 
   };
 }
 
-function runView(deps: Deps, run: SourceRun, language: Language): NonNullable<SourceView["run"]> {
+function runView(
+  deps: DirectoriesContext,
+  run: SourceRun,
+  language: Language,
+): NonNullable<SourceView["run"]> {
   const { endedAt, counts, problem, awaits } = run;
   const progress = endedAt === undefined ? deps.sources.progress(run.source) : undefined;
   const code = codeOf(problem);
@@ -208,4 +225,15 @@ function triedPerson(language: Language, { person, problems }: CheckedPerson) {
     ...defined({ email, department, site }),
     problems: told(language, problems).map(({ why }) => why),
   };
+}
+
+/** Credit in the list of a source. A list that gives nothing new, as each night, is never held back. */
+export async function listedCredit(
+  { sources }: DirectoriesContext,
+  source: SourceName,
+  options: ListOptions,
+  document?: AsyncIterable<Uint8Array>,
+): Promise<ActSize | undefined> {
+  const due = await sources.dueCredits(source, options, document);
+  return due.length === 0 ? undefined : { kind: "import", people: due.length, amount: sumOf(due) };
 }

@@ -1,13 +1,12 @@
 // API keys: made, listed and taken back; and the key that a request shows.
-import { type ApiKey, isKeyOver, keyPrefix } from "../../../domain/api-key.ts";
+import { type ApiKey, keyPrefix } from "../../../domain/api-key.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { seenEveryMs } from "../../../domain/user.ts";
 import type { apiKeyRoutes, ApiKeyView } from "../routes/api-keys.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { IntegrationsContext } from "../service.ts";
 
-export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
+export const apiKeyHandlers: Handlers<typeof apiKeyRoutes, IntegrationsContext> = {
   "GET /api/v1/api-keys": ({ accounting }) => ({
     keys: accounting
       .ask({ name: "api-keys" })
@@ -33,15 +32,3 @@ const viewOf = ({ name, scopes, createdAt, by, endsAt, seenAt }: ApiKey): ApiKey
   by,
   ...defined({ endsAt, seenAt }),
 });
-
-/** Key with this token, where it is in force. Its use is recorded once an hour, without delaying the request. */
-export function keyWith({ accounting, secrets, clock, log }: Deps, token: string): ApiKey | undefined {
-  const hash = secrets.tokenHash(token);
-  const key = accounting.ask({ name: "api-keys" }).find((each) => each.hash === hash);
-  if (!key || isKeyOver(key, clock.now())) return undefined;
-  if (clock.now() - (key.seenAt ?? 0) >= seenEveryMs)
-    accounting
-      .propose({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
-      .catch((error) => log.debug("the use of an API key was not recorded", { error }));
-  return key;
-}

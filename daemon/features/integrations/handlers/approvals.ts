@@ -1,20 +1,35 @@
 // Large acts that wait for a second administrator.
-import { type ApprovalRule, approvalMs, isAwaited, type LargeAct } from "../../../domain/approval.ts";
+import {
+  approvalMs,
+  type ApprovalRule,
+  isAwaited,
+  isLooser,
+  type LargeAct,
+} from "../../../domain/approval.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { approvalRoutes, LargeActView } from "../routes/approvals.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { IntegrationsContext } from "../service.ts";
 
-export const approvalHandlers: Handlers<typeof approvalRoutes> = {
+export const approvalHandlers: Handlers<typeof approvalRoutes, IntegrationsContext> = {
   "GET /api/v1/approvals": ({ accounting, clock }) => ({
     rule: ruleView(accounting.ask({ name: "approval-rule" })),
     acts: accounting.ask({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
   }),
 
-  "PUT /api/v1/approvals": async ({ accounting }, { body, by }) => {
-    const rule = await accounting.propose({ name: "set-approval-rule", by, rule: body });
-    return isRefusal(rule) ? rule : ruleView(rule);
+  "PUT /api/v1/approvals": {
+    measure: ({ accounting }, { body: { amount, people } }) => {
+      const next = { ...(amount > 0 ? { amount } : {}), ...(people > 0 ? { people } : {}) };
+      // A looser rule always needs an approval.
+      return isLooser(accounting.ask({ name: "approval-rule" }), next)
+        ? { kind: "rule", people: 0, rule: next }
+        : undefined;
+    },
+    handle: async ({ accounting }, { body, by }) => {
+      const rule = await accounting.propose({ name: "set-approval-rule", by, rule: body });
+      return isRefusal(rule) ? rule : ruleView(rule);
+    },
   },
 
   "POST /api/v1/approvals/{act}": async ({ accounting, clock }, { params, body, by }) => {
@@ -33,7 +48,7 @@ const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule,
   people,
 });
 
-const viewOf = (accounting: Deps["accounting"], act: LargeAct, now: number): LargeActView => ({
+const viewOf = (accounting: IntegrationsContext["accounting"], act: LargeAct, now: number): LargeActView => ({
   id: act.id,
   kind: act.kind,
   by: act.by,

@@ -7,12 +7,12 @@ import { newWebhookSecret } from "../webhooks/client.ts";
 import { eventId, isTaken } from "../webhooks/deliveries.ts";
 import { bodyOf, eventOf } from "../webhooks/events.ts";
 import type { webhookRoutes, WebhookView } from "../routes/webhooks.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { IntegrationsContext } from "../service.ts";
 
 const secretBytes = 32;
 
-export const webhookHandlers: Handlers<typeof webhookRoutes> = {
+export const webhookHandlers: Handlers<typeof webhookRoutes, IntegrationsContext> = {
   "GET /api/v1/webhooks": ({ accounting }) => ({
     webhooks: accounting.ask({ name: "webhooks" }).map(viewOf),
   }),
@@ -45,14 +45,14 @@ export const webhookHandlers: Handlers<typeof webhookRoutes> = {
   },
 };
 
-const trialOf = ({ clock, random }: Deps) => ({
+const trialOf = ({ clock, random }: IntegrationsContext) => ({
   id: uuidv7(clock.now(), random),
   body: bodyOf({ type: "test", at: clock.now(), data: {} }),
 });
 
 /** The same event with its former id. */
 function eventAgain(
-  { books }: Deps,
+  { books }: IntegrationsContext,
   { id: hook, last = [] }: Webhook,
   id: string,
 ): { readonly id: string; readonly body: string } | Refusal {

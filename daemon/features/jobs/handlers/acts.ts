@@ -11,16 +11,17 @@ import { closePerson } from "../../people/closing.ts";
 import type { Language } from "../../../words/index.ts";
 import { sentence } from "../../../words/refusals.ts";
 import type { actRoutes, DoneView, JobAct, UserAct } from "../routes/acts.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { deleteSoon, keepJob } from "../job-stop.ts";
-import { asksProof } from "../../sign-in/handlers/session.ts";
-import { noSuchUser, withUser } from "../../people/handlers/users.ts";
+import { noSuchUser, withUser } from "../../../http/find-user.ts";
+import type { JobsContext } from "../service.ts";
+import { creditSize } from "../../../http/approvals/act-size.ts";
+import { joining } from "../../credit/grant-size.ts";
 
 /** Commits that are under way together share a batch; more would keep others waiting. */
 const atOnce = 16;
 
-export const actHandlers: Handlers<typeof actRoutes> = {
+export const actHandlers: Handlers<typeof actRoutes, JobsContext> = {
   "POST /api/v1/jobs/acts": async (deps, { body, by, id, language }) => {
     const { what } = body;
     const to = what.act === "assign" ? withUser(deps, what.login, (user) => user.id) : undefined;
@@ -41,21 +42,25 @@ export const actHandlers: Handlers<typeof actRoutes> = {
     return what.act === "release" ? { ...done, reserved } : done;
   },
 
-  "POST /api/v1/users/acts": (deps, { body, by, id, language, session }) => {
-    const refused = asksProof(
-      deps,
-      session,
-      "amount" in body.what ? body.what.amount * body.users.length : 0,
-    );
-    if (refused) return refused;
-    const find = (user: UserId): User | undefined => deps.accounting.ask({ name: "user", id: user });
-    const each = async (who: UserId): Promise<Refusal | undefined> => {
-      const user = find(who);
-      if (!user) return noSuchUser(who);
-      const outcome = await actOnUser(deps, user, body.what, by, `${id}.${who}` as CommandId);
-      return isRefusal(outcome) ? outcome : undefined;
-    };
-    return all(deps, language, body.users as UserId[], each, (who) => find(who)?.name ?? who);
+  "POST /api/v1/users/acts": {
+    measure: (deps, { body: { what, users } }) => {
+      if ("amount" in what) return creditSize(what.amount, users.length);
+      if (what.act === "groups") return joining(deps, users, what.groups);
+      if (what.act === "join" && what.kind === "group") return joining(deps, users, [what.unit]);
+      if (what.act === "limit" && !what.limited) return { kind: "unlimited", people: users.length };
+      return what.act === "close" ? { kind: "close", people: users.length } : undefined;
+    },
+    amount: (_, { body: { what, users } }) => ("amount" in what ? what.amount * users.length : 0),
+    handle: (deps, { body, by, id, language }) => {
+      const find = (user: UserId): User | undefined => deps.accounting.ask({ name: "user", id: user });
+      const each = async (who: UserId): Promise<Refusal | undefined> => {
+        const user = find(who);
+        if (!user) return noSuchUser(who);
+        const outcome = await actOnUser(deps, user, body.what, by, `${id}.${who}` as CommandId);
+        return isRefusal(outcome) ? outcome : undefined;
+      };
+      return all(deps, language, body.users as UserId[], each, (who) => find(who)?.name ?? who);
+    },
   },
 };
 
@@ -68,7 +73,7 @@ interface OfJob {
 
 /** Answers what was set aside for it. */
 async function actOnJob(
-  deps: Deps,
+  deps: JobsContext,
   job: JobId,
   what: JobAct,
   { by, id, to, language }: OfJob,
@@ -98,7 +103,7 @@ async function actOnJob(
 const nothing = (outcome: object): 0 | Refusal => (isRefusal(outcome) ? outcome : 0);
 
 async function actOnUser(
-  deps: Deps,
+  deps: JobsContext,
   user: User,
   what: UserAct,
   by: Actor,
@@ -169,14 +174,14 @@ function unitChange(
   return { [field]: joins ? [...before, unit] : before.filter((each) => each !== unit) };
 }
 
-const jobName = ({ accounting }: Deps, id: JobId): string => {
+const jobName = ({ accounting }: JobsContext, id: JobId): string => {
   const job = accounting.ask({ name: "job", id });
   return job?.sender.user === undefined ? String(job?.number ?? id) : job.title || String(job.number);
 };
 
 /** Applies the act to each id, in order and some at once. A refusal of one stops none of the others. */
 async function all<Id extends string>(
-  { currency }: Deps,
+  { currency }: JobsContext,
   language: Language,
   ids: readonly Id[],
   act: (id: Id) => Promise<Refusal | undefined>,

@@ -4,8 +4,9 @@ import type { JobField } from "../../../domain/job-field.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { jobFieldRoutes, JobFieldView } from "../routes/job-fields.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { JobsContext } from "../service.ts";
 
-export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
+export const jobFieldHandlers: Handlers<typeof jobFieldRoutes, JobsContext> = {
   "GET /api/v1/job-fields": ({ accounting }) => ({
     fields: accounting.ask({ name: "job-fields" }).map(fieldView),
   }),

@@ -12,17 +12,17 @@ import { type Language, say } from "../../../words/index.ts";
 import { sentence } from "../../../words/refusals.ts";
 import { standstillSentence } from "../../../words/standstill.ts";
 import type { JobView, jobRoutes } from "../routes/jobs.ts";
-import type { Deps } from "../../../deps.ts";
 import type { EndedJobsQuery } from "../../../books/index.ts";
 import type { Call, Handlers } from "../../../http/handler.ts";
 import { deleteSoon, isToBeDeleted, keepJob, stopJob } from "../job-stop.ts";
 import { boxOf, endedByNumber, type JobRef, jobId, liveJob, unknownJob } from "../job-refs.ts";
 import { asked, cursorOf, type ListSource, pageOf } from "../../../http/lists.ts";
 import { printersForJob } from "../job-printers.ts";
-import { moneyOf, refundJob } from "../../credit/refunds.ts";
-import { withUser } from "../../people/handlers/users.ts";
+import { moneyOf, planRefund, refundJob } from "../../credit/refunds.ts";
+import { withUser } from "../../../http/find-user.ts";
+import type { JobsContext } from "../service.ts";
 
-export const jobHandlers: Handlers<typeof jobRoutes> = {
+export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
   "GET /api/v1/jobs": (deps, { query, language }) => {
     const owner = query.user === undefined ? undefined : withUser(deps, query.user, (user) => user);
     if (isRefusal(owner)) return owner;
@@ -48,7 +48,7 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
     if (job) {
       const places =
         isHeld(job) && job.document?.facts
-          ? printersForJob(deps, job, language, (await deps.status()).printers)
+          ? printersForJob(deps, job, language, deps.printers.conditions())
           : undefined;
       return { ...jobView(deps, job, language, query.printer), ...(places ? { places } : {}) };
     }
@@ -66,10 +66,16 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
     return ended ? { ...endedView(deps, ended), ...moneyOf(deps, ended) } : unknownJob(params.job);
   },
 
-  "PUT /api/v1/jobs/{job}/refund": async (deps, call) => {
-    const ref = call.params.job;
-    const id = endedId(deps, ref);
-    return isRefusal(id) ? id : refundJob(deps, id, "id" in ref ? id : ref.number, call);
+  "PUT /api/v1/jobs/{job}/refund": {
+    amount: (deps, { params, body }) => {
+      const id = endedId(deps, params.job);
+      return isRefusal(id) ? 0 : (planRefund(deps, id, body)?.amount ?? 0);
+    },
+    handle: async (deps, call) => {
+      const ref = call.params.job;
+      const id = endedId(deps, ref);
+      return isRefusal(id) ? id : refundJob(deps, id, "id" in ref ? id : ref.number, call);
+    },
   },
 
   "PUT /api/v1/jobs/{job}/approval": async (deps, { params, by }) => {
@@ -138,7 +144,7 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
 };
 
 /** Finds the queue for a printer: the current one if it has it, else the first that holds jobs. */
-function queueOf({ accounting }: Deps, job: Job, printer?: PrinterName): QueueName | Refusal {
+function queueOf({ accounting }: JobsContext, job: Job, printer?: PrinterName): QueueName | Refusal {
   if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
   const queues = accounting
     .ask({ name: "queues" })
@@ -149,7 +155,7 @@ function queueOf({ accounting }: Deps, job: Job, printer?: PrinterName): QueueNa
 }
 
 /** Names the box that prints a job in place of the one that has its document: only that box knows how it goes. */
-function atSettler({ accounting }: Deps, { copy: _, ...job }: Job): Job {
+function atSettler({ accounting }: JobsContext, { copy: _, ...job }: Job): Job {
   const settler = job.reservation && accounting.ask({ name: "reservation", id: job.reservation })?.settler;
   return settler ? { ...job, spoolBox: settler } : job;
 }
@@ -157,7 +163,7 @@ function atSettler({ accounting }: Deps, { copy: _, ...job }: Job): Job {
 type JobsQuery = Call<(typeof jobRoutes)["GET /api/v1/jobs"]>["query"];
 type JobColumn = "number" | "title" | "user" | "state" | "queue" | "since";
 
-function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
+function liveColumns(deps: JobsContext): ListSource<Job, JobColumn> {
   const login = ({ sender }: Job): string =>
     (sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: sender.user })?.login) ??
     sender.named;
@@ -178,7 +184,7 @@ function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
 
 /** Lists ended jobs from the ledger, newest first: to sort all that was ever printed in another way is a report. */
 async function endedJobs(
-  deps: Deps,
+  deps: JobsContext,
   { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
   whose: Pick<EndedJobsQuery, "user" | "review">,
 ) {
@@ -200,13 +206,13 @@ async function endedJobs(
 }
 
 /** Finds exactly one ended job: with a number that several jobs had, another user would be paid. */
-function endedId(deps: Deps, ref: JobRef): JobId | Refusal {
+function endedId(deps: JobsContext, ref: JobRef): JobId | Refusal {
   if ("number" in ref && endedByNumber(deps, ref).length > 1)
     return refuse("job-not-possible", { number: ref.number });
   return jobId(deps, ref) ?? unknownJob(ref);
 }
 
-function withJob<A>(deps: Deps, ref: JobRef, act: (job: Job) => A): A | Refusal {
+function withJob<A>(deps: JobsContext, ref: JobRef, act: (job: Job) => A): A | Refusal {
   const job = liveJob(deps, ref);
   if (job) return act(job);
   const id = jobId(deps, ref);
@@ -214,7 +220,7 @@ function withJob<A>(deps: Deps, ref: JobRef, act: (job: Job) => A): A | Refusal 
 }
 
 /** A live job as the API shows it, with its price at `printer`, or at the cheapest of its queue. */
-export function jobView(deps: Deps, job: Job, language: Language, printer?: PrinterName): JobView {
+export function jobView(deps: JobsContext, job: Job, language: Language, printer?: PrinterName): JobView {
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
   const quote =
@@ -242,7 +248,7 @@ export function jobView(deps: Deps, job: Job, language: Language, printer?: Prin
 
 /** Reasons of a stopped printer: they explain why its job does not print. */
 function standstill(
-  { printers }: Deps,
+  { printers }: JobsContext,
   { state, printer }: Job,
   language: Language,
 ): Pick<JobView, "state" | "sentence"> | undefined {
@@ -263,7 +269,7 @@ function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impr
 
 /** A job that has just ended, before the ledger has it. Only its row knows the activity that was charged. */
 const justEndedView = (
-  deps: Deps,
+  deps: JobsContext,
   { job: { activity: _named, ...job }, review, ...how }: EndedJob,
 ): JobView => ({
   ...described(deps, job),
@@ -273,7 +279,7 @@ const justEndedView = (
 });
 
 const toReview = (
-  { books }: Deps,
+  { books }: JobsContext,
   job: JobId,
   reservation?: ReservationId,
   review?: string,
@@ -281,7 +287,7 @@ const toReview = (
 
 /** An ended job as the API shows it, from its row in the ledger. */
 export const endedView = (
-  deps: Deps,
+  deps: JobsContext,
   { job, ended, at, queue, title, named, strength, ...row }: JobRow,
 ): JobView => ({
   id: job,
@@ -329,7 +335,7 @@ function endedBy(
   return who === undefined || who.kind === "box" ? {} : { by: who.name };
 }
 
-function described(deps: Deps, job: Job): Omit<JobView, "held"> {
+function described(deps: JobsContext, job: Job): Omit<JobView, "held"> {
   const owner =
     job.sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: job.sender.user });
   const { document } = job;
@@ -356,7 +362,7 @@ function described(deps: Deps, job: Job): Omit<JobView, "held"> {
 
 /** Notes what a job is for. One that is printing or over keeps what it has: a repeated request finds it so. */
 async function chooseActivity(
-  { accounting }: Deps,
+  { accounting }: JobsContext,
   id: JobId,
   activity: string,
   by: Actor,

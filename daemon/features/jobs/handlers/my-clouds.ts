@@ -4,8 +4,9 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { myCloudRoutes } from "../routes/my-clouds.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { myJobView, queueFor } from "./my-jobs.ts";
+import type { JobsContext } from "../service.ts";
 
-export const myCloudHandlers: Handlers<typeof myCloudRoutes> = {
+export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
   "GET /api/v1/me/clouds": ({ clouds }, { me }) => ({
     clouds: clouds.of(me.id).map(({ kind, address, access }) => ({
       kind,
@@ -50,7 +51,7 @@ export const myCloudHandlers: Handlers<typeof myCloudRoutes> = {
         document: file.document,
         declared: file.type,
       });
-      return isRefusal(job) ? job : myJobView(deps, job, language, (await deps.status()).printers);
+      return isRefusal(job) ? job : myJobView(deps, job, language, deps.printers.conditions());
     } finally {
       file.close();
     }

@@ -18,7 +18,6 @@ import { mostVisitDocuments } from "../../../domain/visit.ts";
 import type { Language } from "../../../words/index.ts";
 import type { MyJobView, myJobRoutes } from "../routes/my-jobs.ts";
 import { hasChoice } from "../../../domain/unit.ts";
-import type { Deps } from "../../../deps.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { type JobRef, jobId, liveJob, unknownJob } from "../job-refs.ts";
@@ -29,10 +28,11 @@ import { isOnSite } from "../../../http/on-site.ts";
 import { changeJobOptions, listJobOptions } from "../print-options.ts";
 import { isShownNow } from "../../terminals/presence-code.ts";
 import { missingOf, printersForJob, printerName, standsStill, stateOf } from "../job-printers.ts";
+import type { JobsContext } from "../service.ts";
 
-export const myJobHandlers: Handlers<typeof myJobRoutes> = {
+export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
   "GET /api/v1/me/jobs": async (deps, { me, by, language }) => {
-    const conditions = (await deps.status()).printers;
+    const conditions = deps.printers.conditions();
     // Newest first, as at a terminal.
     const jobs = deps.accounting
       .ask({ name: "jobs", user: me.id })
@@ -63,7 +63,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
       address: browser.address,
     } as const;
     const claimed = await deps.accounting.propose({ name: "claim-job", by, job: job.id, sender });
-    return isRefusal(claimed) ? claimed : myJobView(deps, claimed, language, (await deps.status()).printers);
+    return isRefusal(claimed) ? claimed : myJobView(deps, claimed, language, deps.printers.conditions());
   },
 
   "GET /api/v1/me/quote": async (deps, { me, query }) => {
@@ -72,7 +72,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
       .filter((job) => job.sender.user === me.id && isHeld(job) && !deps.locks.of(job))
       // Jobs print in the order in which they were sent.
       .sort((a, b) => (a.id < b.id ? -1 : 1));
-    const conditions = (await deps.status()).printers;
+    const conditions = deps.printers.conditions();
     const names = new Set(
       jobs.flatMap((job) => deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? []),
     );
@@ -137,9 +137,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
         ticket,
         ...answers,
       });
-      return isRefusal(outcome)
-        ? outcome
-        : myJobView(deps, outcome, language, (await deps.status()).printers);
+      return isRefusal(outcome) ? outcome : myJobView(deps, outcome, language, deps.printers.conditions());
     }),
 
   "POST /api/v1/me/jobs/{job}/release": async (deps, { me, params, body, by, id, browser }) => {
@@ -185,7 +183,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
   "POST /api/v1/me/jobs/{job}/keep": (deps, { me, params, by, language }) =>
     withMine(deps, me, params.job, async ({ id }) => {
       const kept = await keepJob(deps, id, by);
-      return isRefusal(kept) ? kept : myJobView(deps, kept, language, (await deps.status()).printers);
+      return isRefusal(kept) ? kept : myJobView(deps, kept, language, deps.printers.conditions());
     }),
 
   "POST /api/v1/me/documents": async (deps, { me, query, document, declared, language, browser }) => {
@@ -204,13 +202,13 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
       document,
       declared,
     });
-    return isRefusal(job) ? job : myJobView(deps, job, language, (await deps.status()).printers);
+    return isRefusal(job) ? job : myJobView(deps, job, language, deps.printers.conditions());
   },
 };
 
 /** Queue that the sender names, or else the usual one. People without an account have one of their own. */
 export function queueFor(
-  { accounting, visits }: Deps,
+  { accounting, visits }: JobsContext,
   me: User,
   name: QueueName | undefined,
 ): Queue | undefined {
@@ -220,7 +218,7 @@ export function queueFor(
 
 /** Says whether a release comes from the site's network, or from someone who sees the printer's screen. */
 const isNear = (
-  deps: Deps,
+  deps: JobsContext,
   address: string,
   { printer, code }: { readonly printer: PrinterName; readonly code?: string },
 ): boolean =>
@@ -229,21 +227,21 @@ const isNear = (
   (code !== undefined && isShownNow(deps, printer, code));
 
 /** Says whether its owner lets this user release the job. */
-const isShared = ({ accounting }: Deps, me: User, job: Job): boolean =>
+const isShared = ({ accounting }: JobsContext, me: User, job: Job): boolean =>
   isShareable(job) &&
   accounting
     .ask({ name: "delegations", user: me.id })
     .some(({ from, to }) => from === job.sender.user && to === me.id);
 
 /** Hides jobs of other users as if they did not exist. */
-function withMine<A>(deps: Deps, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
+function withMine<A>(deps: JobsContext, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
   const job = liveJob(deps, ref);
   return job?.sender.user === me.id ? act(job) : unknownJob(ref);
 }
 
 /** A job as its owner sees it in the portal: its options and, while it is held, its printers with their prices. */
 export function myJobView(
-  deps: Deps,
+  deps: JobsContext,
   job: Job,
   language: Language,
   conditions: readonly PrinterCondition[],
@@ -277,13 +275,13 @@ export function myJobView(
 /** Activities beside a job; others are searched. */
 const mostChoices = 50;
 
-function extrasOf({ accounting }: Deps): Pick<MyJobView, "extras"> {
+function extrasOf({ accounting }: JobsContext): Pick<MyJobView, "extras"> {
   const fields = accounting.ask({ name: "job-fields" });
   return fields.length === 0 ? {} : { extras: fields.map(fieldView) };
 }
 
 /** Questions to its owner: for which of several activities, required fields, and what a rule wants to be confirmed. */
-function askedOf({ accounting }: Deps, job: Job): Pick<MyJobView, "asked"> {
+function askedOf({ accounting }: JobsContext, job: Job): Pick<MyJobView, "asked"> {
   const user = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   const isAsked = user && user.asksActivity === true && hasChoice(user);
   const own = isAsked
@@ -308,7 +306,7 @@ function askedOf({ accounting }: Deps, job: Job): Pick<MyJobView, "asked"> {
 }
 
 /** Once its time is there: not where a card prints by now, nor what waits for a word of its owner. */
-function goesAlone({ accounting }: Deps, job: Job): boolean {
+function goesAlone({ accounting }: JobsContext, job: Job): boolean {
   const mode = accounting.ask({ name: "queue", queue: job.queue })?.mode;
   const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   const isAutomatic = mode === "tracked" || (mode === "direct" && owner?.release !== "manual");
@@ -321,7 +319,7 @@ function goesAlone({ accounting }: Deps, job: Job): boolean {
 }
 
 function finishingIn(
-  { accounting }: Deps,
+  { accounting }: JobsContext,
   { queue, ticket }: Job,
 ): Pick<MyJobView, "finishing" | "finishings"> {
   const { finishing = "none" } = ticket;
@@ -332,7 +330,7 @@ function finishingIn(
   return { finishing, finishings: finishings.filter((each) => each === finishing || able.includes(each)) };
 }
 
-function paperIn({ accounting }: Deps, { queue, ticket }: Job): Pick<MyJobView, "paper" | "papers"> {
+function paperIn({ accounting }: JobsContext, { queue, ticket }: Job): Pick<MyJobView, "paper" | "papers"> {
   const size = mediaSize(ticket.media);
   const paper = size === undefined ? "own" : size in chosenPapers ? (size as ChosenPaper) : "other";
   const printers = accounting.ask({ name: "queue", queue })?.printers ?? [];

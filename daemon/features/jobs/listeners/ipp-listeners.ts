@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Config, Listen } from "../../../../config/index.ts";
 import type { Accounting } from "../../../accounting.ts";
-import type { Tls } from "../../network/certificates/state.ts";
+import type { Tls } from "../../../runtime/tls.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { keepSubscriptions } from "../../../ipp/server/notify/subscription-file.ts";
@@ -20,6 +20,7 @@ import type { Shutdown } from "../../../runtime/shutdown.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
 import { legacyJobs } from "./legacy-jobs.ts";
 import { createPrintService, type PrintServiceParts } from "./print-service.ts";
+import { type Addresses, portOf } from "../../../runtime/addresses.ts";
 
 interface JobDoorsParts {
   readonly box: BoxId;
@@ -36,13 +37,6 @@ interface JobDoorsParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
-}
-
-export interface Addresses {
-  ipp: string;
-  http: string;
-  https?: string;
-  ipps?: string;
 }
 
 export interface IppListeners {
@@ -125,9 +119,3 @@ export const endpoint = <S extends string>(
   scheme: S,
   uri: string | undefined,
 ): { scheme: S; port: number } | undefined => (uri ? { scheme, port: portOf(uri) } : undefined);
-
-/** Port of a URI. Where it names none: 443 for https, else 80. */
-export const portOf = (uri: string): number => {
-  const { protocol, port } = new URL(uri.replace(/^ipps?:/, "http:"));
-  return Number(port || (protocol === "https:" ? 443 : 80));
-};

@@ -1,11 +1,13 @@
 // Takes documents that are uploaded on a page: recognised first, then taken like a client's.
-import type { Upload } from "../../../deps.ts";
+
 import type { DocumentFormat } from "../../../domain/document.ts";
-import type { Job } from "../../../domain/job.ts";
+import type { IdentityStrength, Job, JobSource } from "../../../domain/job.ts";
 import { defaultTicket } from "../../../domain/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Intake } from "../../../printing/jobs/intake.ts";
 import { recognize } from "../../../printing/documents/sniff.ts";
+import type { Queue } from "../../../domain/printing.ts";
+import type { User } from "../../../domain/user.ts";
 
 export interface UploadParts {
   readonly reads: readonly DocumentFormat[];
@@ -62,3 +64,18 @@ export const uploadsTo =
  */
 const mayBeText = (declared: string): boolean =>
   /^$|^text\/|^application\/(?:octet-stream|json|xml|vnd\.ms-excel)/.test(declared);
+
+/** A document that a user uploads on a page. */
+export interface Upload {
+  readonly user: User;
+  readonly queue: Queue;
+  readonly title: string;
+  readonly address: string;
+  readonly document: AsyncIterable<Uint8Array>;
+  /** Media type that the sender declared. */
+  readonly declared: string | undefined;
+  /** Strength of a sender who mailed it; absent: the page proves them. */
+  readonly mailed?: IdentityStrength;
+  /** Absent: mail, or else a page. */
+  readonly source?: JobSource;
+}

@@ -2,13 +2,13 @@
 import { reachOf } from "../../../domain/permissions.ts";
 import type { User } from "../../../domain/user.ts";
 import type { budgetRoutes } from "../routes/budgets.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { linesOf } from "./limits.ts";
+import type { LimitsContext } from "../service.ts";
 
 const mostLines = 20;
 
-export const budgetHandlers: Handlers<typeof budgetRoutes> = {
+export const budgetHandlers: Handlers<typeof budgetRoutes, LimitsContext> = {
   "GET /api/v1/budgets": (deps, { me }) => {
     const { accounting } = deps;
     const isSeen = seenBy(deps, me);
@@ -27,7 +27,7 @@ export const budgetHandlers: Handlers<typeof budgetRoutes> = {
 };
 
 /** A head sees the budgets of their departments; activities belong to no department. */
-function seenBy({ accounting }: Deps, me: User | undefined) {
+function seenBy({ accounting }: LimitsContext, me: User | undefined) {
   const headed = accounting
     .ask({ name: "units", kind: "department" })
     .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));

@@ -7,15 +7,15 @@ import { functions, type GroupRights, judgeRight, type PrinterFunction } from ".
 import type { RuleBook } from "../../../domain/rule.ts";
 import type { Language } from "../../../words/index.ts";
 import type { limitRoutes, QuotaLineView, QuotaView, RulesView } from "../routes/limits.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { knownPrinterGroup } from "../../printers/handlers/printers.ts";
-import { withUser } from "../../people/handlers/users.ts";
+import { withUser } from "../../../http/find-user.ts";
+import type { LimitsContext } from "../service.ts";
 
 /** Time whose prints a rule is tried on: thirty days. */
 const triedMs = 30 * 24 * 60 * 60_000;
 
-export const limitHandlers: Handlers<typeof limitRoutes> = {
+export const limitHandlers: Handlers<typeof limitRoutes, LimitsContext> = {
   "GET /api/v1/quotas": (deps) => ({
     quotas: deps.accounting.ask({ name: "quotas" }).map((quota) => quotaView(deps, quota)),
   }),
@@ -133,12 +133,16 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
 };
 
 /** People are named by their login here, and known by their id in the state. */
-function withOwner<A>(deps: Deps, { kind, name }: QuotaOwner, act: (owner: QuotaOwner) => A): A | Refusal {
+function withOwner<A>(
+  deps: LimitsContext,
+  { kind, name }: QuotaOwner,
+  act: (owner: QuotaOwner) => A,
+): A | Refusal {
   return kind === "user" ? withUser(deps, name, ({ id }) => act({ kind, name: id })) : act({ kind, name });
 }
 
 /** A site's own midnight counts for its people. */
-function zoneOf({ accounting, zone }: Deps, { kind, name }: QuotaOwner): string {
+function zoneOf({ accounting, zone }: LimitsContext, { kind, name }: QuotaOwner): string {
   const site = kind === "user" ? accounting.ask({ name: "user", id: name as UserId })?.site : undefined;
   return (
     (site === undefined
@@ -147,12 +151,12 @@ function zoneOf({ accounting, zone }: Deps, { kind, name }: QuotaOwner): string 
   );
 }
 
-const shownOwner = ({ accounting }: Deps, { kind, name }: QuotaOwner): QuotaOwner => ({
+const shownOwner = ({ accounting }: LimitsContext, { kind, name }: QuotaOwner): QuotaOwner => ({
   kind,
   name: kind === "user" ? (accounting.ask({ name: "user", id: name as UserId })?.login ?? name) : name,
 });
 
-const quotaView = (deps: Deps, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
+const quotaView = (deps: LimitsContext, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
   ...shownOwner(deps, owner),
   ...limits,
   sheets: sheets ?? false,
@@ -161,7 +165,7 @@ const quotaView = (deps: Deps, { owner, limits, sheets, span, version = 1 }: Quo
 });
 
 /** Rests of quotas as the API shows them, with the names of their owners and of the boxes that hold a part. */
-export const linesOf = (deps: Deps, lines: readonly QuotaLine[]): QuotaLineView[] =>
+export const linesOf = (deps: LimitsContext, lines: readonly QuotaLine[]): QuotaLineView[] =>
   lines.map(({ owner, aside, ...line }) => ({
     ...shownOwner(deps, owner),
     ...line,
@@ -173,7 +177,7 @@ export const linesOf = (deps: Deps, lines: readonly QuotaLine[]): QuotaLineView[
 
 /** Names the boxes that are cut off: what is set aside there may be printed already. */
 async function withSilentBoxes(
-  { cluster }: Deps,
+  { cluster }: LimitsContext,
   lines: readonly QuotaLineView[],
   language: Language,
 ): Promise<QuotaLineView[]> {

@@ -18,7 +18,8 @@ import { type CertificateChoice, CertificateFiles } from "./kept.ts";
 import { covers, namesOfBox, shortName } from "./names.ts";
 import { Orders } from "./orders.ts";
 import { appleProfile } from "./profile.ts";
-import type { CertificateState, Tls } from "./state.ts";
+import type { CertificateState } from "./state.ts";
+import type { Tls } from "../../../runtime/tls.ts";
 
 export interface CertificatesParts {
   readonly data: string;

@@ -1,17 +1,7 @@
 // State of the box's certificates for listeners, pages and commands.
-import type { SecureContext, Server } from "node:tls";
 import type { AcmeProblem, AcmeSettings, AcmeStep } from "./acme.ts";
 import type { CertificateFacts } from "./bundle.ts";
 import type { Source } from "./kept.ts";
-
-/** Certificate for a listener; `follow` passes on later ones. */
-export interface Tls {
-  /** PEM. */
-  readonly key: string;
-  readonly cert: string;
-  readonly SNICallback?: (name: string, done: (error: null, context?: SecureContext) => void) => void;
-  readonly follow?: (server: Pick<Server, "setSecureContext">) => void;
-}
 
 export interface AcmeState extends Omit<AcmeSettings, "hmac" | "root"> {
   readonly root: boolean;

@@ -6,10 +6,10 @@ import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { CertificateView, certificateRoutes } from "../routes/certificate.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { NetworkContext } from "../service.ts";
 
-export const certificateHandlers: Handlers<typeof certificateRoutes> = {
+export const certificateHandlers: Handlers<typeof certificateRoutes, NetworkContext> = {
   "GET /api/v1/certificate": (deps, { language }) => view(deps, language),
 
   "PUT /api/v1/certificate": async (deps, { body, language }) => {
@@ -28,12 +28,13 @@ export const certificateHandlers: Handlers<typeof certificateRoutes> = {
 
   "GET /api/v1/trust": async (deps) => {
     const { source, authority } = deps.certificates.state();
-    const { name, https } = await deps.status();
+    const { name } = deps.config.box;
+    const { https } = deps.addresses();
     return { box: name, source, ...defined({ https }), ...(authority ? { authority } : {}) };
   },
 };
 
-function view({ certificates }: Deps, language: Language): CertificateView {
+function view({ certificates }: NetworkContext, language: Language): CertificateView {
   const { lost: _lost, acme, inForce, authority, ...state } = certificates.state();
   return {
     ...state,
@@ -58,7 +59,7 @@ export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem):
 
 /** Refusals for values that a schema rejects without a sentence of its own. */
 function unfit(
-  { certificates }: Deps,
+  { certificates }: NetworkContext,
   { directory, email, names, keyId, hmac, root }: AcmeSettings,
 ): Refusal | undefined {
   const no = (field: string, facts: Record<string, string> = {}): Refusal =>

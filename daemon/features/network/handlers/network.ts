@@ -9,8 +9,9 @@ import { fill, type Key, type Language } from "../../../words/index.ts";
 import type { NetworkTestResult } from "../tests.ts";
 import type { ClockView, networkRoutes } from "../routes/network.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { NetworkContext } from "../service.ts";
 
-export const networkHandlers: Handlers<typeof networkRoutes> = {
+export const networkHandlers: Handlers<typeof networkRoutes, NetworkContext> = {
   "GET /api/v1/network": async (deps) => {
     const { interfaces, nameServers, timeServers, ...facts } = await deps.network.facts();
     const saved = await deps.network.plan();
@@ -52,7 +53,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     if (isRefusal(applied)) return applied;
     const { confirm } = applied;
     if (confirm === undefined) return { done: true };
-    const { protocol, hostname, port } = new URL(browser.origin ?? (await deps.status()).http);
+    const { protocol, hostname, port } = new URL(browser.origin ?? deps.addresses().http);
     // An address of DHCP is not known yet; the name that the box announces follows it.
     const host = confirm.address ?? deps.certificates.state().local ?? hostname;
     const page = `${protocol}//${host}${port === "" ? "" : `:${port}`}/admin/here#${confirm.token}`;

@@ -3,13 +3,13 @@ import { isPushService, type PushAddress } from "../../../domain/push-address.ts
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { encrypted, PushKey } from "../push/encryption.ts";
 import type { pushRoutes } from "../routes/push.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { NotificationsContext } from "../service.ts";
 
-const keyOf = ({ secrets }: Pick<Deps, "secrets">): PushKey =>
+const keyOf = ({ secrets }: Pick<NotificationsContext, "secrets">): PushKey =>
   new PushKey(Buffer.from(secrets.mac("web push"), "base64url"));
 
-export const pushHandlers: Handlers<typeof pushRoutes> = {
+export const pushHandlers: Handlers<typeof pushRoutes, NotificationsContext> = {
   "GET /api/v1/me/push": (deps, { me }) => ({
     key: keyOf(deps).public,
     endpoints: deps.accounting.ask({ name: "push-addresses", user: me.id }).map(({ endpoint }) => endpoint),
@@ -37,7 +37,7 @@ const livesS = 3_600;
 
 /** Makes the sender that posts push messages. It answers the HTTP status. */
 export const senderWith =
-  ({ http }: Pick<Deps, "http">): PushSender =>
+  ({ http }: Pick<NotificationsContext, "http">): PushSender =>
   async (endpoint, headers, body) =>
     (await http.send(endpoint, { method: "POST", headers, body })).status;
 
@@ -50,7 +50,7 @@ export interface PushMessage {
 
 /** Answers `gone` where the browser wants no more. */
 export async function push(
-  deps: Deps,
+  deps: NotificationsContext,
   to: PushAddress,
   message: PushMessage,
   send: PushSender,

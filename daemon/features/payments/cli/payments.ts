@@ -1,6 +1,6 @@
 // Commands `payment`, `refund`, `payout` and `transfer`: payments on the web, and money that is given back.
 import { readFile } from "node:fs/promises";
-import type { ContractTrialView, StatementComparison } from "../routes/payments.ts";
+import type { ContractTrialView, StatementComparison } from "../routes.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";

@@ -1,18 +1,18 @@
 // Findings about payments on the web: their list, and their settlement by an administrator.
 import { defined } from "../../../domain/defined.ts";
 import type { PaymentFinding } from "../../../domain/payment-finding.ts";
-import type { PaymentFindingView, paymentRoutes } from "../routes/payments.ts";
-import type { Deps } from "../../../deps.ts";
+import type { PaymentFindingView, routes } from "../routes.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { asksProof } from "../../sign-in/handlers/session.ts";
-import { noSuchUser } from "../../people/handlers/users.ts";
+import { noSuchUser } from "../../../http/find-user.ts";
+import type { PaymentsContext } from "../service.ts";
+import { creditOf } from "../../../http/approvals/act-size.ts";
 
 type FindingRoutes = Pick<
-  typeof paymentRoutes,
+  typeof routes,
   "GET /api/v1/payment-findings" | "POST /api/v1/payment-findings/{finding}/settlement"
 >;
 
-export const paymentFindingHandlers: Handlers<FindingRoutes> = {
+export const paymentFindingHandlers: Handlers<FindingRoutes, PaymentsContext> = {
   "GET /api/v1/payment-findings": (deps, { query: { limit } }) => {
     const findings = deps.accounting.ask({ name: "payment-findings" });
     return {
@@ -21,35 +21,35 @@ export const paymentFindingHandlers: Handlers<FindingRoutes> = {
     };
   },
 
-  "POST /api/v1/payment-findings/{finding}/settlement": (
-    deps,
-    { params: { finding }, body: { login, amount, reason }, by, session },
-  ) => {
-    const { accounting } = deps;
-    const user = login === undefined ? undefined : accounting.ask({ name: "user-by-login", login });
-    if (login !== undefined && !user) return noSuchUser(login);
-    const unproven =
-      user &&
-      asksProof(
-        deps,
-        session,
-        amount ?? accounting.ask({ name: "payment-finding", id: finding })?.amount ?? 0,
-      );
-    return (
-      unproven ??
-      accounting.propose({
+  "POST /api/v1/payment-findings/{finding}/settlement": {
+    measure: (deps, { params, body }) => {
+      const amount =
+        body.amount ?? deps.accounting.ask({ name: "payment-finding", id: params.finding })?.amount;
+      return body.login === undefined || amount === undefined
+        ? undefined
+        : creditOf(deps, body.login, amount);
+    },
+    amount: ({ accounting }, { params, body }) =>
+      body.login === undefined
+        ? 0
+        : (body.amount ?? accounting.ask({ name: "payment-finding", id: params.finding })?.amount ?? 0),
+    handle: (deps, { params: { finding }, body: { login, amount, reason }, by }) => {
+      const { accounting } = deps;
+      const user = login === undefined ? undefined : accounting.ask({ name: "user-by-login", login });
+      if (login !== undefined && !user) return noSuchUser(login);
+      return accounting.propose({
         name: "settle-payment-finding",
         by,
         finding,
         reason,
         ...defined({ user: user?.id, amount }),
-      })
-    );
+      });
+    },
   },
 };
 
 function findingView(
-  { accounting, payments }: Deps,
+  { accounting, payments }: PaymentsContext,
   { user, ...finding }: PaymentFinding,
 ): PaymentFindingView {
   const login = user && accounting.ask({ name: "user", id: user })?.login;

@@ -18,19 +18,19 @@ import type {
   MyPaymentView,
   PaymentContractView,
   PaymentProviderView,
-  paymentRoutes,
+  routes,
   PaymentView,
-} from "../routes/payments.ts";
-import type { Deps } from "../../../deps.ts";
+} from "../routes.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { compareWithPayments } from "../payment-comparison.ts";
 import { paymentFindingHandlers } from "./payment-findings.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
 import { rowSentences } from "../../../http/refused-rows.ts";
+import type { PaymentsContext } from "../service.ts";
 
-export const paymentHandlers: Handlers<typeof paymentRoutes> = {
+export const paymentHandlers: Handlers<typeof routes, PaymentsContext> = {
   "GET /api/v1/payment-contracts": async (deps, { language }) => {
-    const origin = await publicOrigin(deps);
+    const origin = publicOrigin(deps);
     return {
       contracts: deps.accounting
         .ask({ name: "payment-contracts" })
@@ -70,7 +70,7 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
       ...(Object.keys(secrets).length > 0 ? { secrets } : {}),
       ...defined({ version }),
     });
-    return isRefusal(contract) ? contract : contractView(deps, contract, await publicOrigin(deps));
+    return isRefusal(contract) ? contract : contractView(deps, contract, publicOrigin(deps));
   },
 
   "DELETE /api/v1/payment-contracts/{contract}": ({ accounting }, { params: { contract }, by }) => {
@@ -195,9 +195,9 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
     const isOffered = deps.payments
       .offers(me, hasPermission(me, "settings.change"))
       .some(({ name }) => name === contract);
-    const origin = browser.origin ?? (await publicOrigin(deps));
+    const origin = browser.origin ?? publicOrigin(deps);
     if (!isOffered || origin === undefined) return refuse("payment-off");
-    const notified = (await publicOrigin(deps)) ?? origin;
+    const notified = publicOrigin(deps) ?? origin;
     const purpose = say(language, "payment.purpose");
     return deps.payments.act("begin", { user: me.id, contract, amount, origin, notified, purpose, language });
   },
@@ -214,13 +214,13 @@ const offeredAmounts = (amounts: readonly number[], least: number): number[] =>
 const mostMine = 10;
 
 /** Finds a payment of any age, by our id or the provider's. */
-function paymentNamed({ payments }: Deps, name: string): Payment | Refusal {
+function paymentNamed({ payments }: PaymentsContext, name: string): Payment | Refusal {
   return payments.records.search(name) ?? refuse("no-such-thing", { kind: "payment", name });
 }
 
 /** Contract as its provider needs it; secrets that were not typed come from the store, where this box has them. */
 function accountOf(
-  { accounting, secrets }: Deps,
+  { accounting, secrets }: PaymentsContext,
   contract: ContractName,
   { fields }: PaymentProvider,
   typed: Account,
@@ -264,13 +264,17 @@ const plainFields = ({ fields }: PaymentProvider, account: Account): Record<stri
     fields.flatMap(({ name, secret }) => (secret || !account[name] ? [] : [[name, account[name]]])),
   );
 
-const secretsIn = ({ secrets }: Deps, { fields }: PaymentProvider, typed: Account): Record<string, string> =>
+const secretsIn = (
+  { secrets }: PaymentsContext,
+  { fields }: PaymentProvider,
+  typed: Account,
+): Record<string, string> =>
   Object.fromEntries(
     fields.flatMap(({ name, secret }) => (secret && typed[name] ? [[name, secrets.seal(typed[name])]] : [])),
   );
 
 function contractView(
-  deps: Deps,
+  deps: PaymentsContext,
   contract: PaymentContract,
   origin: string | undefined,
 ): PaymentContractView {
@@ -295,7 +299,7 @@ function contractView(
 }
 
 const providerView = (
-  { currency }: Deps,
+  { currency }: PaymentsContext,
   name: string,
   provider: PaymentProvider,
   language: Language,
@@ -313,7 +317,10 @@ const providerView = (
   })),
 });
 
-const briefOf = ({ accounting }: Deps, { id, at, amount, state, mode, reversed, contract }: Payment) => ({
+const briefOf = (
+  { accounting }: PaymentsContext,
+  { id, at, amount, state, mode, reversed, contract }: Payment,
+) => ({
   id,
   at,
   amount,
@@ -324,7 +331,7 @@ const briefOf = ({ accounting }: Deps, { id, at, amount, state, mode, reversed, 
   ...defined({ reversed }),
 });
 
-function paymentView(deps: Deps, payment: Payment): PaymentView {
+function paymentView(deps: PaymentsContext, payment: Payment): PaymentView {
   const { accounting } = deps;
   const { contract, user: id, reference, doubt, reported } = payment;
   const user = accounting.ask({ name: "user", id });
@@ -337,7 +344,7 @@ function paymentView(deps: Deps, payment: Payment): PaymentView {
   };
 }
 
-const myPaymentView = (deps: Deps, payment: Payment, now: number): MyPaymentView => ({
+const myPaymentView = (deps: PaymentsContext, payment: Payment, now: number): MyPaymentView => ({
   ...briefOf(deps, payment),
   ...(payment.state === "open" && payment.page !== undefined && now < payment.until
     ? { page: payment.page }
@@ -355,7 +362,7 @@ const longestNotification = 256 * 1024;
 type ContractRequest = FastifyRequest<{ Params: { contract: ContractName } }>;
 
 /** Addresses for providers, and for browsers that return from them, outside the contract: no other program has a use for them. */
-export function addPayments(app: FastifyInstance, deps: Deps): void {
+export function addPayments(app: FastifyInstance, deps: PaymentsContext): void {
   app.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     // Signatures cover the text as it came.
@@ -382,7 +389,7 @@ export function addPayments(app: FastifyInstance, deps: Deps): void {
 }
 
 async function hear(
-  { payments }: Deps,
+  { payments }: PaymentsContext,
   request: ContractRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {

@@ -6,15 +6,15 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
 import type { User } from "../../../domain/user.ts";
 import { giveCode } from "../codes.ts";
-import type { MeView, MyPrinterView, myRoutes } from "../routes/people.ts";
+import type { MeView, MyPrinterView, myRoutes } from "../routes/me.ts";
 import { creditParts } from "../../credit/credit-parts.ts";
-import type { Deps } from "../../../deps.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { queueAddresses } from "../../printers/handlers/queues.ts";
 import { endSessions } from "../../sign-in/handlers/session.ts";
+import type { PeopleContext } from "../service.ts";
 
-export const myHandlers: Handlers<typeof myRoutes> = {
+export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
   "GET /api/v1/me": (deps, { me }) => meView(deps, me),
 
   "PATCH /api/v1/me": async (deps, { me, body, by }) => {
@@ -65,7 +65,7 @@ export const myHandlers: Handlers<typeof myRoutes> = {
   },
 
   "GET /api/v1/me/printers": async (deps, { me }) => {
-    const { printers } = await deps.status();
+    const printers = deps.printers.conditions();
     const queues = deps.accounting.ask({ name: "queues" });
     // Printers that are only counted take no documents.
     const used = deps.accounting
@@ -85,14 +85,14 @@ export const myHandlers: Handlers<typeof myRoutes> = {
 };
 
 /** Directory that knows the password of a user who has none here. */
-const directoryOf = ({ accounting }: Deps, { password, sources = [] }: User): Source | undefined =>
+const directoryOf = ({ accounting }: PeopleContext, { password, sources = [] }: User): Source | undefined =>
   password !== undefined
     ? undefined
     : sources
         .map(({ name }) => accounting.ask({ name: "source", source: name }))
         .find((source) => source?.kind === "directory");
 
-function meView(deps: Deps, user: User): MeView {
+function meView(deps: PeopleContext, user: User): MeView {
   const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
   const { login, name, limited, release, department, language } = user;
   return {
@@ -106,7 +106,7 @@ function meView(deps: Deps, user: User): MeView {
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,
-    documentBytes: deps.documentBytes,
+    documentBytes: deps.config.spool.maxDocumentBytes,
     documentFormats: [...deps.documentFormats],
     balance: userCredit?.balance ?? 0,
     reserved: userCredit?.reserved ?? 0,
@@ -116,7 +116,7 @@ function meView(deps: Deps, user: User): MeView {
 }
 
 function ownPrices(
-  { accounting, clock }: Deps,
+  { accounting, clock }: PeopleContext,
   me: User,
   printer: Printer,
 ): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {

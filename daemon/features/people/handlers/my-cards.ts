@@ -3,8 +3,9 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { myCardRoutes } from "../routes/my-cards.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { addCard, cardOf } from "./users.ts";
+import type { PeopleContext } from "../service.ts";
 
-export const myCardHandlers: Handlers<typeof myCardRoutes> = {
+export const myCardHandlers: Handlers<typeof myCardRoutes, PeopleContext> = {
   "GET /api/v1/me/cards": (deps, { me }) => {
     const reading = deps.cardReading.of(me.id);
     const ends = reading?.number === undefined ? {} : { ends: cardOf(deps, reading.number).ends };

@@ -3,8 +3,9 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import type { registrationRoutes } from "../routes/registration.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { openSession } from "../../sign-in/handlers/session.ts";
+import type { PeopleContext } from "../service.ts";
 
-export const registrationHandlers: Handlers<typeof registrationRoutes> = {
+export const registrationHandlers: Handlers<typeof registrationRoutes, PeopleContext> = {
   "GET /api/v1/registration": ({ registration }) => ({
     open: registration.isOpen,
     domains: [...registration.domains],

@@ -6,10 +6,10 @@ import { displayName } from "../../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Unit, UnitKind, UnitView as Found } from "../../../domain/unit.ts";
 import type { UnitChange, UnitDetails, unitRoutes, UnitView } from "../routes/units.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Caller, Handlers } from "../../../http/handler.ts";
 import { type ListQuery, pageOf } from "../../../http/lists.ts";
-import { withUser } from "./users.ts";
+import { withUser } from "../../../http/find-user.ts";
+import type { PeopleContext } from "../service.ts";
 
 /** Values of fields that a unit does not have. */
 const absent = { title: "", closed: false } as const;
@@ -19,7 +19,7 @@ interface NamedUnit {
 }
 
 const handlersOf = (kind: UnitKind) => ({
-  list: (deps: Deps, { query }: { readonly query: ListQuery<"name" | "members"> }) => {
+  list: (deps: PeopleContext, { query }: { readonly query: ListQuery<"name" | "members"> }) => {
     const page = pageOf(unitsOf(deps, kind), query, {
       id: ({ unit }) => unit.name,
       text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
@@ -30,13 +30,13 @@ const handlersOf = (kind: UnitKind) => ({
     return { units: rows.map((found) => unitView(deps, found)), ...rest };
   },
 
-  one: (deps: Deps, { params }: NamedUnit) => {
+  one: (deps: PeopleContext, { params }: NamedUnit) => {
     const found = unitsOf(deps, kind).find(({ unit }) => unit.name === params.name);
     return found ? details(deps, found) : refuse("no-such-thing", { kind, name: params.name });
   },
 
   set: async (
-    deps: Deps,
+    deps: PeopleContext,
     { params, body, by }: NamedUnit & { readonly body: UnitChange } & Pick<Caller, "by">,
   ) => {
     const { version, manager: typed, boxes, zone, ...rest } = body;
@@ -70,7 +70,7 @@ const handlersOf = (kind: UnitKind) => ({
     return details(deps, { unit: outcome, members });
   },
 
-  remove: async (deps: Deps, { params, by }: NamedUnit & Pick<Caller, "by">) => {
+  remove: async (deps: PeopleContext, { params, by }: NamedUnit & Pick<Caller, "by">) => {
     const found = deps.accounting.ask({ name: "unit", kind, unit: params.name });
     if (!found) return refuse("no-such-thing", { kind, name: params.name });
     const printer =
@@ -88,7 +88,7 @@ const departments = handlersOf("department");
 const activities = handlersOf("activity");
 const sites = handlersOf("site");
 
-export const unitHandlers: Handlers<typeof unitRoutes> = {
+export const unitHandlers: Handlers<typeof unitRoutes, PeopleContext> = {
   "GET /api/v1/groups": groups.list,
   "GET /api/v1/groups/{name}": groups.one,
   "PUT /api/v1/groups/{name}": groups.set,
@@ -108,7 +108,7 @@ export const unitHandlers: Handlers<typeof unitRoutes> = {
 };
 
 /** Units that were set up, that people belong to, or that a price (of groups) or a printer (of sites) names. */
-function unitsOf({ accounting }: Deps, kind: UnitKind): readonly Found[] {
+function unitsOf({ accounting }: PeopleContext, kind: UnitKind): readonly Found[] {
   const found = accounting.ask({ name: "units", kind });
   if (kind !== "group" && kind !== "site") return found;
   const known = new Set(found.map(({ unit }) => plain(unit.name)));
@@ -136,7 +136,7 @@ function wrongZone(zone: string | undefined): Refusal | undefined {
   }
 }
 
-function details(deps: Deps, found: Found): UnitDetails {
+function details(deps: PeopleContext, found: Found): UnitDetails {
   const prices = deps.accounting.ask({ name: "prices" }).flatMap(({ name, groups = {} }) => {
     // Prices know groups without regard to accents and capitals.
     const share = Object.entries(groups).find(
@@ -147,7 +147,7 @@ function details(deps: Deps, found: Found): UnitDetails {
   return { ...unitView(deps, found), prices };
 }
 
-function unitView({ accounting }: Deps, { unit, members }: Found): UnitView {
+function unitView({ accounting }: PeopleContext, { unit, members }: Found): UnitView {
   const { kind, name, title, comment, source, zone, boxes, closed = false, version = 0 } = unit;
   const manager = unit.manager === undefined ? undefined : accounting.ask({ name: "user", id: unit.manager });
   return {

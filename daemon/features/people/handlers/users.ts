@@ -2,7 +2,6 @@
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
-import { loginOf } from "../../../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type UnitKind, unitKinds } from "../../../domain/unit.ts";
 import type { PersonSource, RoleScope, User } from "../../../domain/user.ts";
@@ -11,13 +10,15 @@ import { uuidv7 } from "../../../runtime/random.ts";
 import type { Outcome } from "../../../state/commands.ts";
 import type { userRoutes, UserView } from "../routes/users.ts";
 import { creditParts } from "../../credit/credit-parts.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { asked, cursorOf } from "../../../http/lists.ts";
 import { personalUri } from "../../printers/handlers/my-addresses.ts";
-import { asksProof, endSessions } from "../../sign-in/handlers/session.ts";
+import { endSessions } from "../../sign-in/handlers/session.ts";
+import { noSuchUser, withAnybody, withUser } from "../../../http/find-user.ts";
+import type { PeopleContext } from "../service.ts";
+import { creditOf } from "../../../http/approvals/act-size.ts";
 
-export const userHandlers: Handlers<typeof userRoutes> = {
+export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (deps, { body, by, me }) => {
     const [site, another] = me?.scope?.sites ?? [];
     const user = uuidv7(deps.clock.now(), deps.random) as UserId;
@@ -144,31 +145,37 @@ export const userHandlers: Handlers<typeof userRoutes> = {
       return viewed(deps, outcome);
     }),
 
-  "POST /api/v1/users/{login}/top-ups": (deps, { params, body, by, id, session }) =>
-    asksProof(deps, session, body.amount) ??
-    withUser(deps, params.login, (user) =>
-      deps.accounting.propose({
-        name: "top-up",
-        by,
-        id,
-        user: user.id,
-        amount: body.amount,
-        reason: body.reason,
-      }),
-    ),
+  "POST /api/v1/users/{login}/top-ups": {
+    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
+    amount: (_, { body }) => body.amount,
+    handle: (deps, { params, body, by, id }) =>
+      withUser(deps, params.login, (user) =>
+        deps.accounting.propose({
+          name: "top-up",
+          by,
+          id,
+          user: user.id,
+          amount: body.amount,
+          reason: body.reason,
+        }),
+      ),
+  },
 
-  "POST /api/v1/users/{login}/adjustments": (deps, { params, body, by, id, session }) =>
-    asksProof(deps, session, body.amount) ??
-    withAnybody(deps, params.login, (user) =>
-      deps.accounting.propose({
-        name: "adjust",
-        by,
-        id,
-        user: user.id,
-        amount: body.amount,
-        reason: body.reason,
-      }),
-    ),
+  "POST /api/v1/users/{login}/adjustments": {
+    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
+    amount: (_, { body }) => body.amount,
+    handle: (deps, { params, body, by, id }) =>
+      withAnybody(deps, params.login, (user) =>
+        deps.accounting.propose({
+          name: "adjust",
+          by,
+          id,
+          user: user.id,
+          amount: body.amount,
+          reason: body.reason,
+        }),
+      ),
+  },
 
   "POST /api/v1/users/{login}/queue-tokens": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
@@ -205,7 +212,7 @@ export function unitAsked(
 
 /** Adds a card; one that belongs to another person is refused, and administrators are told. */
 export async function addCard(
-  deps: Deps,
+  deps: PeopleContext,
   { id: user }: User,
   by: Actor,
   { number, endsAt }: { readonly number: string; readonly endsAt?: number },
@@ -218,67 +225,12 @@ export async function addCard(
 }
 
 /** Index of a card, and its last characters, by which its owner knows it. */
-export const cardOf = (deps: Deps, number: string): { index: string; ends: string } => ({
+export const cardOf = (deps: PeopleContext, number: string): { index: string; ends: string } => ({
   index: deps.secrets.cardIndex(number),
   ends: number.slice(-2).toUpperCase(),
 });
 
-/** Refusal for a login that no user has. */
-export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });
-
-/** The person of that name, or the refusal that says there is none. */
-export function withUser<A>(deps: Deps, login: string, act: (user: User) => A): A | Refusal {
-  const user = presentUser(deps, login);
-  return user ? act(user) : noSuchUser(login);
-}
-
-/** The login of a closed user means no other: a repeated top-up must not reach another person. */
-function presentUser({ accounting }: Deps, login: string): User | undefined {
-  const user = accounting.ask({ name: "user-by-login", login });
-  if (user || accounting.ask({ name: "closed-users", login }).length > 0) return user;
-  return accounting.ask({ name: "user-by-name", typed: login });
-}
-
-/**
- * Finds closed users, too: by id, or by their login while it is still theirs alone. Their money can be seen and paid out; nothing else of
- * theirs is reached.
- */
-export function withAnybody<A>(deps: Deps, login: string, act: (user: User) => A): A | Refusal {
-  const present =
-    presentUser(deps, login) ?? deps.accounting.ask({ name: "user", id: login.toLowerCase() as UserId });
-  if (present) return act(present);
-  const left = deps.accounting.ask({ name: "closed-users", login });
-  const [one, another] =
-    left.length > 1 ? deps.accounting.ask({ name: "closed-users", login, owed: true }) : left;
-  if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
-  return one ? act(one) : noSuchUser(login);
-}
-
-/** Finds also who was removed since they left, by the login under which the ledger still names them. */
-export async function withFormer<A>(
-  deps: Deps,
-  typed: string,
-  act: (user: User) => A,
-): Promise<Awaited<A> | Refusal> {
-  const found = withAnybody(deps, typed, (user) => ({ user }));
-  if (!isRefusal(found)) return await act(found.user);
-  const former =
-    found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
-  if (!former || deps.accounting.ask({ name: "user", id: former.id })) return found;
-  const { id, login } = former;
-  return await act({
-    id,
-    realm: "local",
-    login,
-    name: login,
-    limited: true,
-    release: "default",
-    cards: [],
-    closed: true,
-  });
-}
-
-const viewed = (deps: Deps, outcome: Outcome<"add-user">): UserView | Refusal =>
+const viewed = (deps: PeopleContext, outcome: Outcome<"add-user">): UserView | Refusal =>
   isRefusal(outcome) ? outcome : userView(deps, outcome);
 
 const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
@@ -287,7 +239,7 @@ const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["sco
 });
 
 /** Fields beside the name and the groups, those that the person has. */
-function profileView({ accounting }: Deps, user: User): Partial<UserView> {
+function profileView({ accounting }: PeopleContext, user: User): Partial<UserView> {
   const { comment, homeFolder, logins, activities, asksActivity, site, kind, endsAt, leavingSince, sources } =
     user;
   const sourceOf = ({ name, fields }: PersonSource) => {
@@ -306,7 +258,7 @@ function profileView({ accounting }: Deps, user: User): Partial<UserView> {
 }
 
 /** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
-export function userView(deps: Deps, user: User): UserView {
+export function userView(deps: PeopleContext, user: User): UserView {
   const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
   return {
     id: user.id,

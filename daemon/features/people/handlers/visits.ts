@@ -7,8 +7,9 @@ import { say } from "../../../words/index.ts";
 import type { visitRoutes } from "../routes/visits.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { sessionView } from "../../sign-in/handlers/session.ts";
+import type { PeopleContext } from "../service.ts";
 
-export const visitHandlers: Handlers<typeof visitRoutes> = {
+export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {
   "GET /api/v1/visits": ({ visits, documentFormats }) => ({
     open: visits.isOpen,
     documentFormats: [...documentFormats],
@@ -30,7 +31,8 @@ export const visitHandlers: Handlers<typeof visitRoutes> = {
     return { endsAt: me.endsAt, code };
   },
 
-  "POST /api/v1/me/visit/voucher": async ({ accounting, secrets, clock, zone, language }, { me, by, id }) => {
+  "POST /api/v1/me/visit/voucher": async ({ accounting, secrets, clock, zone, config }, { me, by, id }) => {
+    const { language } = config;
     const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
     const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
     // A repeated request under the same key gets the same code.

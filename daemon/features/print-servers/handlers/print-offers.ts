@@ -10,15 +10,15 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import { withCupsOptions } from "../cups-options.ts";
 import type { printOfferRoutes } from "../routes/print-offers.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { countedUri } from "../print-logs.ts";
+import type { PrintServersContext } from "../service.ts";
 
 /** Longest wait for a document to be read. A long one takes seconds, and its owner is waiting for paper. */
 const readWithinMs = 20_000;
 const lookEveryMs = 200;
 
-export const printOfferHandlers: Handlers<typeof printOfferRoutes> = {
+export const printOfferHandlers: Handlers<typeof printOfferRoutes, PrintServersContext> = {
   "POST /api/v1/print-offers": async (deps, { query, document, declared, browser }) => {
     const { accounting } = deps;
     const printers = accounting.ask({ name: "printers" });
@@ -71,7 +71,7 @@ export const printOfferHandlers: Handlers<typeof printOfferRoutes> = {
 };
 
 /** Says whether a job that waits is none of these offers: the key of a print server may not delete what people sent. */
-function isOther({ accounting }: Deps, id: JobId): boolean {
+function isOther({ accounting }: PrintServersContext, id: JobId): boolean {
   const job = accounting.ask({ name: "job", id });
   const desk = job?.turnedAway && accounting.ask({ name: "printer", printer: job.turnedAway });
   return job !== undefined && !desk?.uri.startsWith("counted:");
@@ -87,7 +87,7 @@ interface OfferedPrint {
 
 /** Difference of the prices; undefined where the document cannot be printed there. */
 async function savedAt(
-  { accounting, clock, box }: Deps,
+  { accounting, clock, box }: PrintServersContext,
   { sent, desk, other, user, ticket }: OfferedPrint,
 ): Promise<Money | undefined> {
   const document = await described({ accounting, clock }, sent.id);
@@ -109,7 +109,7 @@ async function savedAt(
 }
 
 async function described(
-  { accounting, clock }: Pick<Deps, "accounting" | "clock">,
+  { accounting, clock }: Pick<PrintServersContext, "accounting" | "clock">,
   id: JobId,
 ): Promise<Job["document"]> {
   for (
@@ -132,7 +132,10 @@ interface Offer {
 }
 
 /** Notifies the owner. What they save counts as saved by a cheaper printer once it came out there. */
-async function offer({ accounting, box }: Deps, { job, desk, other, user, saved }: Offer): Promise<void> {
+async function offer(
+  { accounting, box }: PrintServersContext,
+  { job, desk, other, user, saved }: Offer,
+): Promise<void> {
   const by = { kind: "box", name: box } as const;
   const refusal = refuse("rule-redirects", { name: displayName(other), saved });
   await accounting.propose({
@@ -153,7 +156,7 @@ async function offer({ accounting, box }: Deps, { job, desk, other, user, saved 
   });
 }
 
-async function withdraw({ accounting, box }: Deps, job: JobId): Promise<void> {
+async function withdraw({ accounting, box }: PrintServersContext, job: JobId): Promise<void> {
   const waits = accounting.ask({ name: "job", id: job });
   if (waits && isHeld(waits))
     await accounting.propose({
@@ -165,7 +168,7 @@ async function withdraw({ accounting, box }: Deps, job: JobId): Promise<void> {
 }
 
 /** `taken`: it prints, or printed, at the other printer. */
-function stateOf({ accounting, books }: Deps, id: JobId): "waiting" | "taken" | "declined" {
+function stateOf({ accounting, books }: PrintServersContext, id: JobId): "waiting" | "taken" | "declined" {
   const job = accounting.ask({ name: "job", id });
   if (job) return isHeld(job) ? "waiting" : "taken";
   const ended = accounting.ask({ name: "ended-job", id }) ?? books.endedJob(id);

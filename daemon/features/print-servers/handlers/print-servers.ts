@@ -9,16 +9,16 @@ import { countingScript, redirectScript, undoScript } from "../windows-scripts.t
 import { decodeText } from "../../../runtime/text.ts";
 import { say } from "../../../words/index.ts";
 import type { printServerRoutes } from "../routes/print-servers.ts";
-import type { Deps } from "../../../deps.ts";
 import { freeName } from "../../printers/handlers/discovery.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { authorityOf } from "../../printers/installers.ts";
 import { countLog } from "../print-logs.ts";
+import type { PrintServersContext } from "../service.ts";
 
 /** Port of LPR on Windows, where the box has no other. */
 const usualLpd = 515;
 
-export const printServerHandlers: Handlers<typeof printServerRoutes> = {
+export const printServerHandlers: Handlers<typeof printServerRoutes, PrintServersContext> = {
   "POST /api/v1/print-servers/windows/preview": async (deps, { document, language }) => {
     const bytes = await listBytes(document);
     if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
@@ -65,7 +65,7 @@ export const printServerHandlers: Handlers<typeof printServerRoutes> = {
   },
 };
 
-async function sheetRows({ clock }: Deps, bytes: Uint8Array) {
+async function sheetRows({ clock }: PrintServersContext, bytes: Uint8Array) {
   const rows = await readSheetApart(once(bytes), clock);
   return typeof rows === "string"
     ? refuse("bad-input", { field: "file", detail: `list-${rows}` })

@@ -1,6 +1,7 @@
 // Names of the box's keywords for people: states of jobs, printers and devices, kinds of rows. Programs read the keywords (`--json`).
 import type { JobView } from "../../jobs/routes/jobs.ts";
-import type { PrinterView, QueueView } from "../routes/printing.ts";
+import type { PrinterView } from "../routes/printers.ts";
+import type { QueueView } from "../routes/queues.ts";
 import { awayText } from "../../../words/away.ts";
 import { reasonsSentence } from "../../../words/reasons.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";

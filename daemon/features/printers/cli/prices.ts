@@ -1,6 +1,6 @@
 // Commands `price`.
 import { readFile } from "node:fs/promises";
-import type { PriceView } from "../routes/printing.ts";
+import type { PriceView } from "../routes/prices.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { formatPercent } from "../../../words/format.ts";

@@ -1,6 +1,6 @@
 // Print options on the command line: lists of `name=value`, for a queue's defaults and for prices.
 import type { QueueDefaultsView } from "../routes/print-options.ts";
-import type { QueueView } from "../routes/printing.ts";
+import type { QueueView } from "../routes/queues.ts";
 import { defined } from "../../../domain/defined.ts";
 import { say } from "../../../words/index.ts";
 import { type Context, Usage } from "../../../cli/context.ts";

@@ -1,5 +1,5 @@
 // Commands `printer`.
-import type { PrinterView } from "../routes/printing.ts";
+import type { PrinterView } from "../routes/printers.ts";
 import { type CodeMake, codeMakes } from "../../../domain/accounting-code.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SnmpAuthentication } from "../../../domain/printing.ts";

@@ -1,5 +1,5 @@
 // Commands `queue`.
-import type { QueueView } from "../routes/printing.ts";
+import type { QueueView } from "../routes/queues.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";

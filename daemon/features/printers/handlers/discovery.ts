@@ -3,17 +3,10 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { say } from "../../../words/index.ts";
 import { reasonSentence } from "../../../words/reasons.ts";
 import type { discoveryRoutes, FoundPrinter } from "../routes/discovery.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { PrintersContext } from "../service.ts";
 
-export const discoveryHandlers: Handlers<typeof discoveryRoutes> = {
-  "GET /api/v1/discovery/devices": async (deps) => ({
-    devices: (await deps.terminals.unused()).map(({ could, ...device }) => ({
-      ...device,
-      ...(could ? { could: [...could] } : {}),
-    })),
-  }),
-
+export const discoveryHandlers: Handlers<typeof discoveryRoutes, PrintersContext> = {
   "GET /api/v1/discovery/printers": async (deps, { query }) => ({
     printers: found(deps, await searched(deps.discovery, query)),
   }),
@@ -55,7 +48,7 @@ export const discoveryHandlers: Handlers<typeof discoveryRoutes> = {
 };
 
 const searched = (
-  discovery: Deps["discovery"],
+  discovery: PrintersContext["discovery"],
   how: { readonly pluggedIn?: boolean; readonly announced?: boolean },
 ) => (how.pluggedIn ? discovery.pluggedIn() : how.announced ? discovery.announced() : discovery.around());
 
@@ -63,7 +56,7 @@ const searched = (
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
 
 /** This box announces queues itself; those are no printers to it. */
-function found(deps: Deps, heard: readonly DiscoveredPrinter[]): FoundPrinter[] {
+function found(deps: PrintersContext, heard: readonly DiscoveredPrinter[]): FoundPrinter[] {
   const known = deps.accounting.ask({ name: "printers" });
   const taken = new Set<string>(known.map(({ name }) => name));
   return heard.flatMap((printer): FoundPrinter[] => {

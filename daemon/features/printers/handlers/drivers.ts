@@ -11,13 +11,13 @@ import { piecesOf } from "../../../printing/documents/convert/printable.ts";
 import { holdDocument } from "../../../printing/documents/inspect/held-document.ts";
 import { recognize } from "../../../printing/documents/sniff.ts";
 import type { driverRoutes, OverrunView, QueueDriverView } from "../routes/drivers.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { PrintersContext } from "../service.ts";
 
 /** Limit of a trial file. Three pages as a colour raster have some MB. */
 const maxTrialBytes = 64 * 1024 * 1024;
 
-export const driverHandlers: Handlers<typeof driverRoutes> = {
+export const driverHandlers: Handlers<typeof driverRoutes, PrintersContext> = {
   "POST /api/v1/print-servers/driver-trials": async ({ inspect }, { document }) => {
     const file = await holdDocument(document, { mostBytes: maxTrialBytes, directory: undefined });
     if (isRefusal(file)) return file;
@@ -48,7 +48,7 @@ export const driverHandlers: Handlers<typeof driverRoutes> = {
 };
 
 /** Lists the overruns, the newest first. */
-export const listOverruns = ({ accounting }: Pick<Deps, "accounting">): OverrunView[] =>
+export const listOverruns = ({ accounting }: Pick<PrintersContext, "accounting">): OverrunView[] =>
   accounting
     .ask({ name: "overruns" })
     .map(({ user, ...overrun }) => ({

@@ -2,15 +2,15 @@
 import type { QueueName } from "../../../domain/ids.ts";
 import { personalName } from "../../../domain/printing.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { printAddress } from "../address.ts";
+import { printAddress } from "../../../runtime/addresses.ts";
 import type { myAddressRoutes } from "../routes/my-addresses.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { PrintersContext } from "../service.ts";
 
 /** More devices than anybody prints from; each is a key to the account. */
 const mostAddresses = 20;
 
-export const myAddressHandlers: Handlers<typeof myAddressRoutes> = {
+export const myAddressHandlers: Handlers<typeof myAddressRoutes, PrintersContext> = {
   "GET /api/v1/me/addresses": ({ accounting }, { me }) => ({
     addresses: accounting
       .ask({ name: "queue-tokens", user: me.id })
@@ -46,11 +46,11 @@ export const myAddressHandlers: Handlers<typeof myAddressRoutes> = {
 
 /** Over TLS where the box has it: the token is all there is to it. */
 export async function personalUri(
-  deps: Pick<Deps, "status">,
+  deps: Pick<PrintersContext, "addresses">,
   queue: QueueName,
   token: string,
 ): Promise<string> {
-  const { ipp, ipps } = await deps.status();
+  const { ipp, ipps } = deps.addresses();
   return printAddress(ipps ?? ipp, queue, token);
 }
 

@@ -2,12 +2,12 @@
 import { zero } from "../../../domain/money.ts";
 import { type PriceProfile, type Prices, pricesAt } from "../../../domain/price.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { PriceView, priceRoutes } from "../routes/printing.ts";
-import { beginningOf, dayAt } from "../../reports/days.ts";
-import type { Deps } from "../../../deps.ts";
+import type { PriceView, priceRoutes } from "../routes/prices.ts";
+import { beginningOf, dayAt } from "../../../runtime/days.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { PrintersContext } from "../service.ts";
 
-export const priceHandlers: Handlers<typeof priceRoutes> = {
+export const priceHandlers: Handlers<typeof priceRoutes, PrintersContext> = {
   "GET /api/v1/prices": (deps) => ({
     prices: deps.accounting.ask({ name: "prices" }).map((profile) => priceView(deps, profile)),
   }),
@@ -37,7 +37,10 @@ export const priceHandlers: Handlers<typeof priceRoutes> = {
   },
 };
 
-function priceView({ clock, zone }: Pick<Deps, "clock" | "zone">, profile: PriceProfile): PriceView {
+function priceView(
+  { clock, zone }: Pick<PrintersContext, "clock" | "zone">,
+  profile: PriceProfile,
+): PriceView {
   const now = clock.now();
   const { name, version = 1, ...prices } = pricesAt(profile, now);
   const { next } = profile;

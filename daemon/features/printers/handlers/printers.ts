@@ -10,17 +10,17 @@ import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { reasonSentence } from "../../../words/reasons.ts";
 import { sentence } from "../../../words/refusals.ts";
-import type { PrinterView, printerRoutes } from "../routes/printing.ts";
-import type { Deps } from "../../../deps.ts";
+import type { PrinterView, printerRoutes } from "../routes/printers.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { printerOptionsView } from "../../jobs/print-options.ts";
 import { readAccounting } from "../printer-accounting.ts";
 import { unexplained } from "../unexplained.ts";
+import type { PrintersContext } from "../service.ts";
 
-export const printerHandlers: Handlers<typeof printerRoutes> = {
+export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = {
   "GET /api/v1/printers": async (deps) => {
-    const conditions = (await deps.status()).printers;
+    const conditions = deps.printers.conditions();
     return {
       printers: deps.accounting.ask({ name: "printers" }).map((printer) => printerView(printer, conditions)),
     };
@@ -29,7 +29,7 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
   "GET /api/v1/printers/{printer}": async (deps, { params }) => {
     const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
     return printer
-      ? printerView(printer, (await deps.status()).printers)
+      ? printerView(printer, deps.printers.conditions())
       : refuse("no-such-thing", { kind: "printer", name: params.printer });
   },
 
@@ -81,7 +81,7 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
     );
     const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
     if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
-    const view = printerView(printer, (await deps.status()).printers);
+    const view = printerView(printer, deps.printers.conditions());
     const told = problem ?? unreadable(language, deps.printers.condition(params.printer));
     return { printer: view, reached: problem === undefined, ...defined({ sentence: told }) };
   },
@@ -119,14 +119,14 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
     if (isRefusal(counting)) return counting;
     const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
     return printer
-      ? printerView(printer, (await deps.status()).printers)
+      ? printerView(printer, deps.printers.conditions())
       : refuse("no-such-thing", { kind: "printer", name: params.printer });
   },
 };
 
 /** Group of printers with this name, as it was written first: without regard to capitals and accents. */
 export const knownPrinterGroup = (
-  { accounting }: Pick<Deps, "accounting">,
+  { accounting }: Pick<PrintersContext, "accounting">,
   name: string,
 ): string | undefined =>
   accounting
@@ -142,7 +142,7 @@ const unreadable = (language: Language, { name, snmp }: PrinterCondition): strin
  * needed again.
  */
 function hadBefore(
-  { secrets }: Deps,
+  { secrets }: PrintersContext,
   uri: string,
   kept = "",
 ): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {

@@ -3,15 +3,15 @@ import { defined } from "../../../domain/defined.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { fill } from "../../../words/index.ts";
-import { printAddress } from "../address.ts";
-import type { QueueView, queueRoutes } from "../routes/printing.ts";
-import type { Deps } from "../../../deps.ts";
+import { printAddress } from "../../../runtime/addresses.ts";
+import type { QueueView, queueRoutes } from "../routes/queues.ts";
 import { driverOfRequest, originalsView } from "./drivers.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { PrintersContext } from "../service.ts";
 
-export const queueHandlers: Handlers<typeof queueRoutes> = {
+export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
   "GET /api/v1/queues": async (deps) => {
-    const { ipp } = await deps.status();
+    const { ipp } = deps.addresses();
     return { queues: deps.accounting.ask({ name: "queues" }).map((queue) => queueView(deps, queue, ipp)) };
   },
 
@@ -47,7 +47,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       makeDefault,
       ...defined({ version }),
     });
-    return isRefusal(outcome) ? outcome : queueView(deps, outcome, (await deps.status()).ipp);
+    return isRefusal(outcome) ? outcome : queueView(deps, outcome, deps.addresses().ipp);
   },
 
   "GET /api/v1/queues/zone": (deps) => ({ zone: deps.zoneOfQueues() }),
@@ -78,8 +78,11 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
 };
 
 /** Over TLS where the box has it. */
-export async function queueAddresses({ accounting, status }: Pick<Deps, "accounting" | "status">) {
-  const { ipp, ipps } = await status();
+export async function queueAddresses({
+  accounting,
+  addresses,
+}: Pick<PrintersContext, "accounting" | "addresses">) {
+  const { ipp, ipps } = addresses();
   const usual = accounting.ask({ name: "default-queue" })?.name;
   return accounting
     .ask({ name: "queues" })
@@ -91,7 +94,7 @@ const pausing = (paused: boolean, before: Queue | undefined): Pick<Queue, "pause
   pausedSince: paused ? before?.pausedSince || 0 : false,
 });
 
-function queueView(deps: Deps, queue: Queue, ipp: string): QueueView {
+function queueView(deps: PrintersContext, queue: Queue, ipp: string): QueueView {
   return {
     name: queue.name,
     mode: queue.mode,

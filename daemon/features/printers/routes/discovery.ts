@@ -20,44 +20,7 @@ export const foundPrinter = z
   .meta({ id: "FoundPrinter" });
 export type FoundPrinter = z.output<typeof foundPrinter>;
 
-const usbId = z.string().regex(/^[0-9a-f]{4}$/);
-
-const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
-
-/** A device that is plugged in, known by its USB ids, and by its serial number where it has one. */
-export const pluggedIn = z
-  .object({
-    driver: z.string().min(1).max(64),
-    kind: deviceKind,
-    vendorId: usbId,
-    productId: usbId,
-    serialNumber: z.string().min(1).max(126).exactOptional(),
-    /** Socket or name of a PC/SC reader that ids and serial number do not tell from others. One that is not on USB has the ids 0000. */
-    port: z.string().min(1).max(200).exactOptional(),
-    /** Its maker's name for it. */
-    name: z.string().exactOptional(),
-    /** A driver knows its ids; else it only seems to be one. */
-    known: z.literal(true).exactOptional(),
-    /** Things that one which is not known could be. */
-    could: z.array(z.object({ driver: z.string(), kind: deviceKind })).exactOptional(),
-  })
-  .meta({ id: "PluggedIn" });
-export type PluggedInView = z.output<typeof pluggedIn>;
-
 export const discoveryRoutes = defineRoutes({
-  "GET /api/v1/discovery/devices": {
-    summary: {
-      en: "Readers and keypads that are plugged in, and that no setting names",
-      fr: "Les lecteurs et claviers branchés qu'aucun réglage ne nomme",
-    },
-    subject: "printers",
-    who: "operator",
-    permission: "printers.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
-    answer: z.object({ devices: z.array(pluggedIn) }),
-  },
   "GET /api/v1/discovery/printers": {
     summary: {
       en: "Searches the network for printers: plugged into this box, announced (DNS-SD) or, unless only `announced` ones are wanted, answering SNMP. `pluggedIn`: only those on a cable, and nothing leaves this machine. Takes some seconds",

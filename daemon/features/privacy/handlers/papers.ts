@@ -6,11 +6,11 @@ import { type RegisterFacts, privacyRegister } from "../papers/privacy-register.
 import { paperFile } from "../../reports/files.ts";
 import { formatDay } from "../../../words/format.ts";
 import type { paperRoutes } from "../routes/papers.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
+import type { PrivacyContext } from "../service.ts";
 
-export const paperHandlers: Handlers<typeof paperRoutes> = {
+export const paperHandlers: Handlers<typeof paperRoutes, PrivacyContext> = {
   "GET /api/v1/papers/{paper}": async (deps, { params: { paper: name }, query }) => {
     const paper = name === "accessibility" ? await statementOf(deps) : privacyRegister(registerFacts(deps));
     if (query.as === "pdf")
@@ -28,15 +28,16 @@ export const paperHandlers: Handlers<typeof paperRoutes> = {
   },
 };
 
-const common = ({ settings, clock, zone }: Deps) => ({
+const common = ({ settings, clock, zone }: PrivacyContext) => ({
   organisation: settings.config.receipts.issuer,
   contact: settings.config.mail.sender,
   day: formatDay("fr", clock.now(), zone),
 });
 
-async function statementOf(deps: Deps) {
-  const { http, https, version } = await deps.status();
-  const site = (await publicOrigin(deps)) ?? https ?? http;
+async function statementOf(deps: PrivacyContext) {
+  const { version } = deps;
+  const { http, https } = deps.addresses();
+  const site = publicOrigin(deps) ?? https ?? http;
   // The box answers this machine alone, or its own name is not set: no address to print.
   const isOwn = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
   return accessibilityStatement({ ...common(deps), site: isOwn ? undefined : site, version });
@@ -46,7 +47,7 @@ const hostOf = (address: string): string => URL.parse(address)?.host ?? address;
 const named = (name: string, address: string | undefined): string =>
   address === undefined ? name : `${name} (${hostOf(address)})`;
 
-function registerFacts(deps: Deps): RegisterFacts {
+function registerFacts(deps: PrivacyContext): RegisterFacts {
   const { accounting, settings } = deps;
   const { clouds, mailToPrint, people, spool, visits, listen } = settings.config;
   return {
@@ -79,7 +80,7 @@ type Exchanges =
   | "scans";
 
 /** Senders and receivers of personal data. */
-function exchangesOf({ accounting, settings, clock }: Deps): Pick<RegisterFacts, Exchanges> {
+function exchangesOf({ accounting, settings, clock }: PrivacyContext): Pick<RegisterFacts, Exchanges> {
   const { mail, scans } = settings.config;
   const { scanners, folder } = accounting.ask({ name: "scanning" });
   const server = folder?.path.split("/").find((part) => part !== "");
@@ -110,7 +111,7 @@ function exchangesOf({ accounting, settings, clock }: Deps): Pick<RegisterFacts,
   };
 }
 
-function openWaysOf({ settings }: Deps): readonly string[] {
+function openWaysOf({ settings }: PrivacyContext): readonly string[] {
   const { listen, mail, mailToPrint, scans } = settings.config;
   const ways: readonly (readonly [boolean, string])[] = [
     [listen.lpd !== undefined, "Envoi par LPD activé"],

@@ -3,11 +3,11 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import type { Language } from "../../../words/index.ts";
 import type { privacyRoutes, PrivacyView } from "../routes/privacy.ts";
-import type { Deps } from "../../../deps.ts";
 import type { FileAnswer, Handlers } from "../../../http/handler.ts";
-import { noSuchUser, withFormer } from "../../people/handlers/users.ts";
+import type { PrivacyContext } from "../service.ts";
+import { noSuchUser, withFormer } from "../../../http/find-user.ts";
 
-export const privacyHandlers: Handlers<typeof privacyRoutes> = {
+export const privacyHandlers: Handlers<typeof privacyRoutes, PrivacyContext> = {
   "GET /api/v1/privacy": (deps) => view(deps),
 
   "PATCH /api/v1/privacy": async (deps, { body, by }) => {
@@ -36,12 +36,12 @@ export const privacyHandlers: Handlers<typeof privacyRoutes> = {
   "GET /api/v1/me/privacy": ({ accounting }) => ({ titles: accounting.ask({ name: "retention" }).titles }),
 };
 
-async function view({ accounting, privacy }: Deps): Promise<PrivacyView> {
+async function view({ accounting, privacy }: PrivacyContext): Promise<PrivacyView> {
   return { ...accounting.ask({ name: "retention" }), clear: await privacy.clearRows() };
 }
 
 /** Its name holds no letters that a header cannot. */
-async function fileOf({ privacy }: Deps, user: User, language: Language): Promise<FileAnswer> {
+async function fileOf({ privacy }: PrivacyContext, user: User, language: Language): Promise<FileAnswer> {
   const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
   return { name, type: "text/html; charset=utf-8", body: Buffer.from(await privacy.fileOf(user, language)) };
 }

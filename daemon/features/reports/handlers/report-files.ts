@@ -4,10 +4,10 @@ import { mediaTypes, reportFile } from "../files.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import { say } from "../../../words/index.ts";
 import type { ReportFileView, reportFileRoutes } from "../routes/report-files.ts";
-import type { Deps } from "../../../deps.ts";
 import type { FileAnswer, Handlers } from "../../../http/handler.ts";
 import { longReport, mostPdfRows, rowsOf } from "./reports.ts";
 import { siteName } from "../site-name.ts";
+import type { ReportsContext } from "../service.ts";
 
 interface KeptFile extends ReportFileView {
   readonly by: string;
@@ -19,9 +19,9 @@ const mostFiles = 20;
 const keptMs = 24 * 60 * 60_000;
 
 /** Files of each box; they end with its run. */
-const filesOf = new WeakMap<Deps["settings"], Map<string, KeptFile>>();
+const filesOf = new WeakMap<ReportsContext["settings"], Map<string, KeptFile>>();
 
-function filesIn({ settings, clock }: Deps): Map<string, KeptFile> {
+function filesIn({ settings, clock }: ReportsContext): Map<string, KeptFile> {
   const files = filesOf.get(settings) ?? new Map<string, KeptFile>();
   filesOf.set(settings, files);
   for (const { id, at } of files.values()) if (clock.now() - at > keptMs) files.delete(id);
@@ -30,7 +30,7 @@ function filesIn({ settings, clock }: Deps): Map<string, KeptFile> {
 
 const viewOf = ({ by: _by, file: _file, ...view }: KeptFile): ReportFileView => view;
 
-export const reportFileHandlers: Handlers<typeof reportFileRoutes> = {
+export const reportFileHandlers: Handlers<typeof reportFileRoutes, ReportsContext> = {
   "GET /api/v1/report-files": (deps, { by }) => ({
     files: [...filesIn(deps).values()]
       .filter((file) => file.by === by.name)

@@ -10,16 +10,16 @@ import { uuidv7 } from "../../../runtime/random.ts";
 import { every, type ScheduledTask } from "../../../runtime/schedule.ts";
 import { languageOf, type Language } from "../../../words/index.ts";
 import type { reportMailRoutes, ReportMailView } from "../routes/report-mails.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { languageFor, peopleWith } from "../../notifications/mail-recipients.ts";
 import { longReport, mostPdfRows, rowsOf } from "./reports.ts";
 import { siteName } from "../site-name.ts";
+import type { ReportsContext } from "../service.ts";
 
 /** A report may be late by this. */
 const lookEveryMs = 10 * 60_000;
 
-export const reportMailHandlers: Handlers<typeof reportMailRoutes> = {
+export const reportMailHandlers: Handlers<typeof reportMailRoutes, ReportsContext> = {
   "GET /api/v1/report-mails": (deps) => ({
     ready: deps.mailer.isSetUp,
     mails: deps.accounting.ask({ name: "report-mails" }).map(viewOf),
@@ -75,11 +75,11 @@ const viewOf = ({
 });
 
 /** Mails reports whose period has ended: one box of a cluster does, whichever comes first. */
-export const mailReports = (deps: Deps): ScheduledTask =>
+export const mailReports = (deps: ReportsContext): ScheduledTask =>
   every(lookEveryMs, "mail reports", () => mailDue(deps), deps);
 
 /** Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that has not jumped. */
-export async function mailDue(deps: Deps): Promise<void> {
+export async function mailDue(deps: ReportsContext): Promise<void> {
   const { accounting, mailer, clock, box, time, log } = deps;
   const trust = time.trust();
   // A clock that was set forward would end a period that has not begun.
@@ -118,7 +118,7 @@ interface ReadyMail extends Mail {
 }
 
 /** Answers how many are on their way. */
-async function sendAll({ mailer, log }: Deps, mails: readonly ReadyMail[]): Promise<number> {
+async function sendAll({ mailer, log }: ReportsContext, mails: readonly ReadyMail[]): Promise<number> {
   let sent = 0;
   for (const { id, ...mail } of mails) if (await mailer.send(mail, id)) sent++;
   if (sent < mails.length)
@@ -144,7 +144,7 @@ interface MailedPeriod {
 
 /** `upTo`: last row of the ledger that these mails cover. */
 async function mailsOf(
-  deps: Deps,
+  deps: ReportsContext,
   mail: ReportMail,
   period: MailedPeriod,
 ): Promise<{ readonly mails: ReadyMail[]; readonly upTo?: number }> {
@@ -172,7 +172,7 @@ async function mailsOf(
  * Addresses, people with the roles, and heads of departments, each once and in their language. Whose role holds in some departments gets
  * these alone, like a head; whose role holds at some sites gets none, since a report covers all of them.
  */
-async function recipientsOf(deps: Deps, mail: ReportMail): Promise<readonly Recipient[]> {
+async function recipientsOf(deps: ReportsContext, mail: ReportMail): Promise<readonly Recipient[]> {
   const people = (await peopleWith(deps, mail.roles ?? [])).flatMap((user) => {
     const departments = user.scope === undefined ? [""] : (user.scope.departments ?? []);
     return departments.map((department) => ({
@@ -186,7 +186,7 @@ async function recipientsOf(deps: Deps, mail: ReportMail): Promise<readonly Reci
   return [...new Map(all.map((each) => [`${each.to.toLowerCase()} ${each.department}`, each])).values()];
 }
 
-function headsOf(deps: Deps): Recipient[] {
+function headsOf(deps: ReportsContext): Recipient[] {
   return deps.accounting.ask({ name: "units", kind: "department" }).flatMap(({ unit }) => {
     const head =
       unit.manager === undefined ? undefined : deps.accounting.ask({ name: "user", id: unit.manager });
@@ -202,7 +202,7 @@ interface ContentQuery extends MailedPeriod {
 }
 
 async function contentOf(
-  deps: Deps,
+  deps: ReportsContext,
   { report, span, as }: ReportMail,
   { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {

@@ -24,13 +24,13 @@ import { momentOf } from "../../../runtime/clock.ts";
 import { formatWhen } from "../../../words/format.ts";
 import { fill, isKey, type Language, say } from "../../../words/index.ts";
 import type { reportRoutes, ReportView } from "../routes/reports.ts";
-import { beginningOf, dayAt } from "../days.ts";
-import type { Deps } from "../../../deps.ts";
+import { beginningOf, dayAt } from "../../../runtime/days.ts";
 import { deviceReport, type DeviceReportQuery } from "../device-reports.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { ofJob, statementRows } from "../../credit/handlers/ledger.ts";
 import { siteName } from "../site-name.ts";
-import { withFormer } from "../../people/handlers/users.ts";
+import { withFormer } from "../../../http/find-user.ts";
+import type { ReportsContext } from "../service.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 
 /** Most lines of a PDF: more take minutes to lay out, and are not read on paper. */
@@ -38,7 +38,7 @@ export const mostPdfRows = 2_000;
 /** Movements in a statement: forty a day for a year. */
 const mostEntries = 15_000;
 
-export const reportHandlers: Handlers<typeof reportRoutes> = {
+export const reportHandlers: Handlers<typeof reportRoutes, ReportsContext> = {
   "GET /api/v1/reports/{report}": async (deps, { params, query, language }) => {
     const table = await reportTable(deps, params.report, query, language);
     return isRefusal(table)
@@ -72,7 +72,7 @@ export interface ReportQuery extends Filter, Partial<Period>, DeviceReportQuery 
 
 /** `after`: last row of the ledger that an earlier report covered; what came later about days before this period is a line of its own. */
 export async function reportTable(
-  deps: Deps,
+  deps: ReportsContext,
   name: ReportName,
   query: ReportQuery,
   language: Language,
@@ -127,7 +127,7 @@ export async function reportTable(
 }
 
 async function aboutDevices(
-  deps: Deps,
+  deps: ReportsContext,
   parts: TableParts,
   query: ReportQuery,
 ): Promise<ReportTable | Refusal> {
@@ -155,7 +155,7 @@ export const rowsOf = ({ rows, left = 0 }: ReportTable): number => rows.length +
 
 /** Makes a report for a file: its first rows, and the others in parts that all end at the same row of the ledger. */
 export async function longReport(
-  deps: Deps,
+  deps: ReportsContext,
   name: ReportName,
   query: ReportQuery,
   language: Language,
@@ -187,7 +187,7 @@ export async function longReport(
 }
 
 /** Boxes that were not heard since the period ended, or since now: what they printed may come later. */
-async function missingBoxes(deps: Deps, to: number, language: Language): Promise<string[]> {
+async function missingBoxes(deps: ReportsContext, to: number, language: Language): Promise<string[]> {
   const { boxes } = await deps.cluster.view(language);
   const end = Math.min(to, deps.clock.now());
   return boxes
@@ -199,7 +199,7 @@ async function missingBoxes(deps: Deps, to: number, language: Language): Promise
     );
 }
 
-function periodOf(deps: Deps, name: ReportName, { from, to }: ReportQuery): Period {
+function periodOf(deps: ReportsContext, name: ReportName, { from, to }: ReportQuery): Period {
   const last = to ?? dayAt(deps.clock.now(), deps.zone);
   const { days } = isJobReport(name) ? reports[name] : {};
   return {
@@ -208,7 +208,7 @@ function periodOf(deps: Deps, name: ReportName, { from, to }: ReportQuery): Peri
   };
 }
 
-const momentsOf = ({ zone }: Deps, { from, to }: Period): Pick<SumsQuery, "from" | "to"> => ({
+const momentsOf = ({ zone }: ReportsContext, { from, to }: Period): Pick<SumsQuery, "from" | "to"> => ({
   from: beginningOf(from, zone),
   // A day has 25 hours at most: the noon after it is in the next one.
   to: beginningOf(dayAt(beginningOf(to, zone) + dayMs * 1.5, zone), zone),
@@ -216,12 +216,12 @@ const momentsOf = ({ zone }: Deps, { from, to }: Period): Pick<SumsQuery, "from"
 
 /** Midnight in Greenwich of the day that a moment has at the site: readers of the table need no time zone. */
 const dayIn =
-  ({ zone }: Deps) =>
+  ({ zone }: ReportsContext) =>
   (at: number): number =>
     momentOf(dayAt(at, zone));
 
 async function jobTable(
-  deps: Deps,
+  deps: ReportsContext,
   {
     lateOf,
     ...parts
@@ -256,7 +256,7 @@ async function jobTable(
     definition,
     by,
     result,
-    paper: deps.paper,
+    paper: deps.config.paper,
     dayOf: dayIn(deps),
     nameOf: namesOf(deps, by, parts.language),
     // People are known by their login; those who left, by their id.
@@ -276,13 +276,13 @@ function shortened<T extends ReportTable | Refusal>(table: T, limit = Number.MAX
   return { ...table, rows: table.rows.slice(0, limit), left: table.rows.length - limit };
 }
 
-async function printersOf({ accounting, books }: Deps) {
+async function printersOf({ accounting, books }: ReportsContext) {
   const names = accounting.ask({ name: "printers" }).map(({ name }) => name);
   const last = await books.lastPrints(names);
   return names.map((key) => ({ ...noSums, key, ...defined({ last: last[key] }) }));
 }
 
-function statementOf(deps: Deps, parts: TableParts, user: User): ReportTable | Refusal {
+function statementOf(deps: ReportsContext, parts: TableParts, user: User): ReportTable | Refusal {
   const account = userAccount(user.id);
   const { from, to } = momentsOf(deps, parts.period);
   const rows = deps.books.statement(account, { from, to: to - 1, limit: mostEntries + 1 });
@@ -298,7 +298,7 @@ function statementOf(deps: Deps, parts: TableParts, user: User): ReportTable | R
 }
 
 /** Names as people know them: those of today. A user who was erased has none. */
-function namesOf({ accounting }: Deps, by: ReportKey, language: Language): (key: string) => string {
+function namesOf({ accounting }: ReportsContext, by: ReportKey, language: Language): (key: string) => string {
   if (by === "user")
     return (id) => {
       const user = accounting.ask({ name: "user", id: id as UserId });

@@ -17,16 +17,16 @@ import { reviewSentence, stoppedSentence } from "../../../words/reasons.ts";
 import { sentence } from "../../../words/refusals.ts";
 import type { TimelineEntry, timelineRoutes } from "../routes/timeline.ts";
 import { reasonOf } from "../../credit/credit-parts.ts";
-import type { Deps } from "../../../deps.ts";
 import type { TimelineQuery, TimelineRow } from "../../../books/index.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { boxOf } from "../../jobs/job-refs.ts";
 import { isToBeDeleted } from "../../jobs/job-stop.ts";
 import { jobView } from "../../jobs/handlers/jobs.ts";
 import { moneyOf } from "../../credit/refunds.ts";
-import { withFormer } from "../../people/handlers/users.ts";
+import { withFormer } from "../../../http/find-user.ts";
+import type { ReportsContext } from "../service.ts";
 
-export const timelineHandlers: Handlers<typeof timelineRoutes> = {
+export const timelineHandlers: Handlers<typeof timelineRoutes, ReportsContext> = {
   "GET /api/v1/users/{login}/timeline": (deps, { params, query, language }) =>
     withFormer(deps, params.login, async (user) => {
       const { limit, ...asked } = query;
@@ -47,7 +47,7 @@ export const timelineHandlers: Handlers<typeof timelineRoutes> = {
 type TimelineFilter = Pick<TimelineQuery, "from" | "to" | "state" | "printer">;
 
 function liveEntries(
-  deps: Deps,
+  deps: ReportsContext,
   user: User,
   { from = 0, to = Number.MAX_SAFE_INTEGER, state, printer }: TimelineFilter,
   language: Language,
@@ -75,13 +75,13 @@ const settingBehind: Readonly<Record<string, TimelineEntry["remedy"]>> = {
   "queue-paused": "queue",
 };
 
-const printersOf = ({ accounting }: Deps, { queue }: Job): readonly string[] =>
+const printersOf = ({ accounting }: ReportsContext, { queue }: Job): readonly string[] =>
   accounting.ask({ name: "queue", queue })?.printers ?? [];
 
-const numbered = (deps: Deps, { number, spoolBox }: Pick<Job, "number" | "spoolBox">): string =>
+const numbered = (deps: ReportsContext, { number, spoolBox }: Pick<Job, "number" | "spoolBox">): string =>
   [number, boxOf(deps, spoolBox).box].filter((part) => part !== undefined).join("@");
 
-function liveEntry(deps: Deps, user: User, job: Job, language: Language): TimelineEntry {
+function liveEntry(deps: ReportsContext, user: User, job: Job, language: Language): TimelineEntry {
   const { price, impressions, sentence: why, problem, state } = jobView(deps, job, language);
   const about = { id: job.id, at: job.createdAt, job: job.id, number: numbered(deps, job), title: job.title };
   const costs = defined({ price, impressions });
@@ -114,16 +114,16 @@ function liveEntry(deps: Deps, user: User, job: Job, language: Language): Timeli
   };
 }
 
-const lackSentence = ({ currency }: Deps, language: Language, amount: number): string =>
+const lackSentence = ({ currency }: ReportsContext, language: Language, amount: number): string =>
   say(language, "timeline.missing", { missing: formatMoney(language, amount as never, currency) });
 
 /** Amount by which a price exceeds the credit now. */
-function missing({ accounting }: Deps, user: User, price = 0): number {
+function missing({ accounting }: ReportsContext, user: User, price = 0): number {
   const userCredit = accounting.ask({ name: "user-credit", user: user.id });
   return userCredit?.limited ? Math.max(0, price - userCredit.spendable) : 0;
 }
 
-function entryOf(deps: Deps, user: User, { row }: TimelineRow, language: Language): TimelineEntry {
+function entryOf(deps: ReportsContext, user: User, { row }: TimelineRow, language: Language): TimelineEntry {
   if (row.kind === "job") return endedEntry(deps, user, row, language);
   return row.kind === "attempt" ? attemptEntry(deps, user, row, language) : moneyEntry(user, row, language);
 }
@@ -132,7 +132,7 @@ function entryOf(deps: Deps, user: User, { row }: TimelineRow, language: Languag
 const others = (user: User, { kind, name }: Actor): Pick<TimelineEntry, "by"> =>
   kind === "box" || name === user.login || name === "" ? {} : { by: name };
 
-function endedEntry(deps: Deps, user: User, row: JobRow, language: Language): TimelineEntry {
+function endedEntry(deps: ReportsContext, user: User, row: JobRow, language: Language): TimelineEntry {
   const { id, at, job, title, printer, service, impressions, expected, charged, reason, review } = row;
   const state = endOfJob(row);
   // Names the person who printed it for its owner, unless it was stopped.
@@ -164,7 +164,7 @@ function endedEntry(deps: Deps, user: User, row: JobRow, language: Language): Ti
 }
 
 /** Entry of an attempt. Its title comes from the job, or from the row of its end. */
-function attemptEntry(deps: Deps, user: User, row: AttemptRow, language: Language): TimelineEntry {
+function attemptEntry(deps: ReportsContext, user: User, row: AttemptRow, language: Language): TimelineEntry {
   const { id, at, job: about, printer, refusal, reason } = row;
   const job = about && deps.accounting.ask({ name: "job", id: about });
   const of = job ?? (about && deps.books.endedJob(about as JobId));

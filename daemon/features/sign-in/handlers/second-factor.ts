@@ -1,12 +1,16 @@
 // Second factor: each user sets their own, and an administrator takes away a lost one.
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession, User } from "../../../domain/user.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/user.ts";
 import type { secondFactorRoutes } from "../routes/second-factor.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { asksRecentProof, endSessions } from "./session.ts";
+import { endSessions } from "./session.ts";
+import type { SignInContext } from "../service.ts";
 
-export const secondFactorHandlers: Handlers<typeof secondFactorRoutes> = {
+/** The first factor has no code before it that could prove who sits there. */
+const isFirstFactor = ({ secondFactors }: SignInContext, { me }: { readonly me: User }): boolean =>
+  !secondFactors.isOn(me.id);
+
+export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInContext> = {
   "GET /api/v1/me/second-factor": ({ accounting, asksSecondFactor }, { me }) => {
     const factor = accounting.ask({ name: "second-factor", user: me.id });
     const roles = accounting.ask({ name: "user", id: me.id })?.roles ?? [];
@@ -17,35 +21,39 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes> = {
     };
   },
 
-  "POST /api/v1/me/second-factor": async (deps, { me, session }) =>
-    asksFirstProof(deps, me, session) ?? deps.secondFactors.draw(me, (await deps.status()).name),
+  "POST /api/v1/me/second-factor": {
+    needsFreshProof: isFirstFactor,
+    handle: async (deps, { me }) => deps.secondFactors.draw(me, deps.config.box.name),
+  },
 
-  "PUT /api/v1/me/second-factor": async (deps, { me, session, body, by }) => {
-    // A stranger at a forgotten browser must not replace the app of its owner.
-    const refused = asksFirstProof(deps, me, session) ?? (await deps.secondFactors.check(me, body.before));
-    if (refused) return refused;
-    const recovery = await deps.secondFactors.set(me, by, body);
-    if (isRefusal(recovery)) return recovery;
-    await endSessions(deps, me, by, session.id);
-    return { recovery: [...recovery] };
+  "PUT /api/v1/me/second-factor": {
+    needsFreshProof: isFirstFactor,
+    handle: async (deps, { me, session, body, by }) => {
+      // A stranger at a forgotten browser must not replace the app of its owner.
+      const refused = await deps.secondFactors.check(me, body.before);
+      if (refused) return refused;
+      const recovery = await deps.secondFactors.set(me, by, body);
+      if (isRefusal(recovery)) return recovery;
+      await endSessions(deps, me, by, session.id);
+      return { recovery: [...recovery] };
+    },
   },
 
   "POST /api/v1/me/second-factor/remove": async (deps, { me, body, by }) =>
     (await deps.secondFactors.check(me, body.code)) ??
     deps.accounting.propose({ name: "remove-second-factor", by, user: me.id }),
 
-  "DELETE /api/v1/users/{login}/second-factor": (deps, { params, me, session, by }) => {
-    const user = deps.accounting.ask({ name: "user-by-name", typed: params.login });
-    if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
-    // One's own goes with one of its codes.
-    if (user.id === me?.id) return refuse("second-factor-needed");
-    return (
-      asksRecentProof(deps, session) ??
-      deps.accounting.propose({ name: "remove-second-factor", by, user: user.id })
-    );
+  "DELETE /api/v1/users/{login}/second-factor": {
+    needsFreshProof: ({ accounting }, { params, me }) => {
+      const user = accounting.ask({ name: "user-by-name", typed: params.login });
+      return user !== undefined && user.id !== me?.id;
+    },
+    handle: (deps, { params, me, by }) => {
+      const user = deps.accounting.ask({ name: "user-by-name", typed: params.login });
+      if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
+      // One's own goes with one of its codes.
+      if (user.id === me?.id) return refuse("second-factor-needed");
+      return deps.accounting.propose({ name: "remove-second-factor", by, user: user.id });
+    },
   },
 };
-
-/** The first factor has no code before it that could prove who sits there. */
-const asksFirstProof = (deps: Deps, { id }: User, session: BrowserSession): Refusal | undefined =>
-  deps.secondFactors.isOn(id) ? undefined : asksRecentProof(deps, session);

@@ -2,19 +2,19 @@
 import { defined } from "../../../domain/defined.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type BrowserSession, isOver, type User } from "../../../domain/user.ts";
+import { isOver, type User } from "../../../domain/user.ts";
 import { permissionsOf } from "../../../domain/permissions.ts";
-import type { sessionRoutes, SessionView } from "../../people/routes/people.ts";
+import type { sessionRoutes, SessionView } from "../routes/session.ts";
 import { type Browser, csrfOf, needsSecondFactor } from "../../../http/browsers.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { printerTitles } from "../../jobs/job-printers.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
+import type { SignInContext } from "../service.ts";
 
 /** A phone, a laptop, a library's machines forgotten over a year: beyond it the oldest is signed out. */
 const mostBrowsers = 20;
 
-export const sessionHandlers: Handlers<typeof sessionRoutes> = {
+export const sessionHandlers: Handlers<typeof sessionRoutes, SignInContext> = {
   "POST /api/v1/session": async (deps, { body, browser }) => {
     const { login, password, code } = body;
     const user = await deps.signIn.byPassword(login, password, browser.address);
@@ -58,7 +58,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     browser.forget("session");
     deps.present.left(browser.address, me.id);
     const ended = await deps.accounting.propose({ name: "end-session", by, hash: session.id });
-    const origin = session.provider === undefined || isRefusal(ended) ? undefined : await publicOrigin(deps);
+    const origin = session.provider === undefined || isRefusal(ended) ? undefined : publicOrigin(deps);
     const next =
       session.provider && origin && (await deps.providers.signOutAddress(session.provider, origin));
     return next ? { ...ended, next } : ended;
@@ -78,7 +78,7 @@ interface Proof {
 
 /** Opens a session for a user. `proof` absent: they have just been made, and proved to be the box's owner. */
 export async function openSession(
-  deps: Deps,
+  deps: SignInContext,
   user: User,
   browser: Browser,
   proof?: Proof,
@@ -97,7 +97,7 @@ export async function openSession(
     ...(oldest ? { oldest: oldest.id } : {}),
   };
   const { signIn, ...shown } = proof ?? {};
-  const there = proof && (await deps.cluster.signIn({ login: user.login, ...shown, session }));
+  const there = proof && (await deps.voterSignIn.signIn({ login: user.login, ...shown, session }));
   // The box that opens the session checks the code: it counts once.
   const refused = there ? undefined : await deps.secondFactors.check(user, proof?.code);
   if (refused) return refused;
@@ -114,33 +114,19 @@ export async function openSession(
   return sessionView(deps, user, id);
 }
 
-/** Largest amount that an open page may change without another proof of who sits there, in ten-thousandths. */
-const mostWithoutProof = 50 * 10_000;
-
-/** undefined: the amount is small, its author proved themselves lately, or it comes from a program. */
-export const asksProof = (
-  { proofs }: Deps,
-  session: BrowserSession | undefined,
-  amount: number,
-): Refusal | undefined =>
-  session && Math.abs(amount) > mostWithoutProof && !proofs.isRecent(session)
-    ? refuse("proof-needed", { most: mostWithoutProof })
-    : undefined;
-
-/** Asks for a new proof of who sits at the page. undefined: the user gave one lately, or the act comes from a program. */
-export const asksRecentProof = (
-  { proofs }: Deps,
-  session: BrowserSession | undefined,
-): Refusal | undefined => (session && !proofs.isRecent(session) ? refuse("proof-needed") : undefined);
-
 /** Ends the sessions of a user, except for the browser that asks. */
-export async function endSessions(deps: Deps, user: User, by: Actor, except?: string): Promise<void> {
+export async function endSessions(
+  deps: SignInContext,
+  user: User,
+  by: Actor,
+  except?: string,
+): Promise<void> {
   for (const { id } of deps.accounting.ask({ name: "sessions", user: user.id }))
     if (id !== except) await deps.accounting.propose({ name: "end-session", by, hash: id });
 }
 
 /** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
-export const sessionView = (deps: Deps, user: User, session: string): SessionView => {
+export const sessionView = (deps: SignInContext, user: User, session: string): SessionView => {
   const { login, name, language } = user;
   // A user who comes from a request has lost the roles that lack their second factor.
   const known = deps.accounting.ask({ name: "user", id: user.id }) ?? user;

@@ -10,14 +10,14 @@ import { certificatesIn, describeBox, readMetadata } from "../providers/saml.ts"
 import type { SignInPurpose } from "../providers/state.ts";
 import { browserOf, type BrowserRequest, whoShows } from "../../../http/browsers.ts";
 import type { SignInServiceView, signInServiceRoutes } from "../routes/sign-in-services.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { may } from "../../../http/principal.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
+import type { SignInContext } from "../service.ts";
 
-export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
+export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInContext> = {
   "GET /api/v1/sign-in-services": async (deps) => {
-    const origin = await publicOrigin(deps);
+    const origin = publicOrigin(deps);
     return {
       services: deps.accounting.ask({ name: "providers" }).map((provider) => serviceView(provider, origin)),
     };
@@ -31,7 +31,7 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
     const given = { ...typed, ...described };
     const kind = typedKind ?? before?.kind;
     if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
-    const origin = await publicOrigin(deps);
+    const origin = publicOrigin(deps);
     const wanted = {
       ...before,
       ...given,
@@ -122,7 +122,7 @@ type ServiceRequest = FastifyRequest<{
 }>;
 
 /** Pages to which browsers are led, outside the contract: no program has a use for them. */
-export function addSignInServices(app: FastifyInstance, deps: Deps): void {
+export function addSignInServices(app: FastifyInstance, deps: SignInContext): void {
   app.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser(
@@ -152,7 +152,7 @@ export function addSignInServices(app: FastifyInstance, deps: Deps): void {
       });
     scope.get("/sign-in/:service/metadata", async (request, reply) => {
       const { service } = (request as ServiceRequest).params;
-      const origin = await publicOrigin(deps);
+      const origin = publicOrigin(deps);
       if (!isName(service) || origin === undefined) return reply.callNotFound();
       return reply
         .type("application/samlmetadata+xml")
@@ -164,10 +164,14 @@ export function addSignInServices(app: FastifyInstance, deps: Deps): void {
 const purposeOf = (typed: string | undefined): SignInPurpose =>
   typed === "admin" || typed === "trial" ? typed : "portal";
 
-async function leadThere(deps: Deps, request: ServiceRequest, reply: FastifyReply): Promise<FastifyReply> {
+async function leadThere(
+  deps: SignInContext,
+  request: ServiceRequest,
+  reply: FastifyReply,
+): Promise<FastifyReply> {
   const { service } = request.params;
   const purpose = purposeOf(request.query["for"]);
-  const origin = await publicOrigin(deps);
+  const origin = publicOrigin(deps);
   if (origin === undefined) return back(reply, purpose, service, refuse("public-name-needed"));
   const browser = browserOf(request, reply);
   // The browser comes back to the public name, and has to show there what it keeps from here.
@@ -183,7 +187,11 @@ async function leadThere(deps: Deps, request: ServiceRequest, reply: FastifyRepl
 }
 
 /** Ends the sessions of a person who signed out at the service: in their browser, or as one server tells another. */
-async function endSessions(deps: Deps, request: ServiceRequest, reply: FastifyReply): Promise<FastifyReply> {
+async function endSessions(
+  deps: SignInContext,
+  request: ServiceRequest,
+  reply: FastifyReply,
+): Promise<FastifyReply> {
   const { body } = request;
   const message = {
     query: queryOf(request),
@@ -192,11 +200,7 @@ async function endSessions(deps: Deps, request: ServiceRequest, reply: FastifyRe
       ? { form: {}, document: body }
       : { form: (body ?? {}) as Record<string, string> }),
   };
-  const ended = await deps.providers.endByProvider(
-    request.params.service,
-    message,
-    (await publicOrigin(deps)) ?? "",
-  );
+  const ended = await deps.providers.endByProvider(request.params.service, message, publicOrigin(deps) ?? "");
   reply.header("cache-control", "no-store");
   if (ended && isRefusal(ended)) return reply.code(400).type("text/plain").send("");
   if (ended?.back !== undefined) return reply.redirect(ended.back, 303);
@@ -205,9 +209,13 @@ async function endSessions(deps: Deps, request: ServiceRequest, reply: FastifyRe
 
 const queryOf = ({ url }: FastifyRequest): string => url.split("?").slice(1).join("?");
 
-async function takeAnswer(deps: Deps, request: ServiceRequest, reply: FastifyReply): Promise<FastifyReply> {
+async function takeAnswer(
+  deps: SignInContext,
+  request: ServiceRequest,
+  reply: FastifyReply,
+): Promise<FastifyReply> {
   const { service } = request.params;
-  const origin = await publicOrigin(deps);
+  const origin = publicOrigin(deps);
   const form = (request.body ?? {}) as Record<string, string>;
   // A CAS server knows this address alone.
   if (form["logoutRequest"] !== undefined) return endSessions(deps, request, reply);
@@ -222,7 +230,7 @@ async function takeAnswer(deps: Deps, request: ServiceRequest, reply: FastifyRep
     form,
   };
   const purpose = deps.providers.stateOf(answer)?.purpose ?? "portal";
-  const outcome = (await deps.cluster.checkAnswer(answer)) ?? (await deps.providers.check(answer));
+  const outcome = (await deps.voterSignIn.checkAnswer(answer)) ?? (await deps.providers.check(answer));
   return back(reply, purpose, service, isRefusal(outcome) ? outcome : { proof });
 }
 

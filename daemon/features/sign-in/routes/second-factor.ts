@@ -1,6 +1,6 @@
 // Second factor of a user: codes of an app after the password.
 import { z } from "zod";
-import { factorCode } from "../../people/routes/people.ts";
+import { factorCode } from "./session.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 

@@ -1,7 +1,7 @@
 // Commands `status`, `backup`, `restore`, and the help of `run`, which `daemon/main.ts` starts itself.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { StatusView } from "../routes/box.ts";
+import type { StatusView } from "../routes/status.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";

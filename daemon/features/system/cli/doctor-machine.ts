@@ -5,7 +5,7 @@ import { access, lstat, readdir, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { FindingView } from "../routes/box.ts";
+import type { FindingView } from "../routes/status.ts";
 import type { Key } from "../../../words/en.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/index.ts";

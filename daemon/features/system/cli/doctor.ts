@@ -1,5 +1,5 @@
 // Command `doctor`: faults and remedies, in sentences. Checks this machine itself and asks the box, where one runs, about the rest.
-import type { FindingView, StatusView } from "../routes/box.ts";
+import type { FindingView, StatusView } from "../routes/status.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { Key } from "../../../words/en.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -4,12 +4,13 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { nodeVersion } from "../../../runtime/machine.ts";
 import type { aboutRoutes, PackageView } from "../routes/about.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { printAddress } from "../../printers/address.ts";
+import { printAddress } from "../../../runtime/addresses.ts";
 import { join } from "node:path";
 import { packagesFolder } from "../../../runtime/installation.ts";
 import own from "../../../../package.json" with { type: "json" };
+import type { SystemContext } from "../service.ts";
 
-export const aboutHandlers: Handlers<typeof aboutRoutes> = {
+export const aboutHandlers: Handlers<typeof aboutRoutes, SystemContext> = {
   "GET /api/v1/about": async (deps) => {
     const [{ ipp, ipps, ...status }, { bavail, blocks, bsize }] = await Promise.all([
       deps.status(),

@@ -2,8 +2,9 @@
 import { defined } from "../../../domain/defined.ts";
 import type { diskRoutes } from "../routes/disk.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { SystemContext } from "../service.ts";
 
-export const diskHandlers: Handlers<typeof diskRoutes> = {
+export const diskHandlers: Handlers<typeof diskRoutes, SystemContext> = {
   "GET /api/v1/box/disk": async ({ diskKey }) => {
     const [key, recoveryKey] = await Promise.all([diskKey.place(), diskKey.recoveryKey()]);
     return defined({ key, recoveryKey });

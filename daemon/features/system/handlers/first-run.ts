@@ -4,11 +4,11 @@ import type { TerminalName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { say } from "../../../words/index.ts";
 import type { FirstRunView, firstRunRoutes } from "../routes/first-run.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { giveDevice } from "../../terminals/handlers/readers.ts";
+import type { SystemContext } from "../service.ts";
 
-export const firstRunHandlers: Handlers<typeof firstRunRoutes> = {
+export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = {
   "GET /api/v1/first-run": (deps) => viewed(deps),
 
   "PUT /api/v1/first-run": async (deps, { body }) => {
@@ -73,7 +73,7 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes> = {
 /** Waiting time for a card, which the user may have to find; the page asks again. */
 const cardWaitMs = 30_000;
 
-async function viewed(deps: Deps): Promise<FirstRunView> {
+async function viewed(deps: SystemContext): Promise<FirstRunView> {
   const { step, printer, person } = deps.firstRun.state() ?? {};
   const reader = await readyReader(deps);
   return {
@@ -83,7 +83,7 @@ async function viewed(deps: Deps): Promise<FirstRunView> {
 }
 
 /** The terminal of the first reader that works; devices are named after it: hall/keyboard-wedge. */
-async function readyReader(deps: Deps): Promise<TerminalName | undefined> {
+async function readyReader(deps: SystemContext): Promise<TerminalName | undefined> {
   const reader = (await deps.status()).devices.find(
     ({ kind, state }) => kind === "reader" && state === "ready",
   );

@@ -7,19 +7,19 @@ import { writtenLine } from "../../../runtime/log-line.ts";
 import { machine } from "../../../runtime/machine.ts";
 import type { LogLine, logRoutes } from "../routes/log.ts";
 import { withoutLogins } from "../../../runtime/log.ts";
-import type { Deps } from "../../../deps.ts";
 import { findings } from "../findings.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { settingView } from "./settings.ts";
 import { statusView } from "./status.ts";
 import { tarOf } from "../../../runtime/tar.ts";
+import type { SystemContext } from "../service.ts";
 
 const compress = promisify(gzip);
 const order = ["debug", "info", "warn", "error"];
 /** A day or two of a busy box; what a mail takes. */
 const mostLogBytes = 4 * 1024 ** 2;
 
-export const logHandlers: Handlers<typeof logRoutes> = {
+export const logHandlers: Handlers<typeof logRoutes, SystemContext> = {
   "GET /api/v1/log": async (deps, { query }) => {
     const at = deps.clock.now();
     const lines: LogLine[] = [];
@@ -58,7 +58,7 @@ type LogFilter = Pick<
 >;
 
 /** Newest first. */
-async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncGenerator<LogLine> {
+async function* fitting({ kept }: Pick<SystemContext, "kept">, wanted: LogFilter): AsyncGenerator<LogLine> {
   const { level, part, text = "", since = 0, before = Number.POSITIVE_INFINITY } = wanted;
   const words = wordsIn(text);
   for await (const raw of kept.newestFirst()) {
@@ -74,13 +74,16 @@ async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncG
 
 const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
 
-const printersOf = ({ accounting }: Deps, conditions: readonly { readonly name: string }[]): object[] =>
+const printersOf = (
+  { accounting }: SystemContext,
+  conditions: readonly { readonly name: string }[],
+): object[] =>
   accounting.ask({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
     ...printer,
     condition: conditions.find(({ name }) => name === printer.name),
   }));
 
-async function newestLog({ kept }: Deps): Promise<string> {
+async function newestLog({ kept }: SystemContext): Promise<string> {
   const lines: string[] = [];
   let bytes = 0;
   for await (const line of kept.newestFirst()) {

@@ -2,10 +2,11 @@
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { placeRoutes } from "../routes/place.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { SystemContext } from "../service.ts";
 
-export const placeHandlers: Handlers<typeof placeRoutes> = {
+export const placeHandlers: Handlers<typeof placeRoutes, SystemContext> = {
   "GET /api/v1/place": (deps) => ({
-    language: deps.language,
+    language: deps.config.language,
     currency: deps.currency,
     zone: deps.zone,
     currencyFixed: deps.place.moneyMoved(),

@@ -14,11 +14,12 @@ import {
 } from "../../../words/settings.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SettingsView, SettingView, settingsRoutes } from "../routes/settings.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { refuseFields } from "../../../http/problems.ts";
+import type { SystemContext } from "../service.ts";
+import type { Core } from "../../../core.ts";
 
-export const settingsHandlers: Handlers<typeof settingsRoutes> = {
+export const settingsHandlers: Handlers<typeof settingsRoutes, SystemContext> = {
   "GET /api/v1/settings": (deps, { language }) => settingsView(deps, language),
 
   "PATCH /api/v1/settings": async (deps, { body, by, language }) => {
@@ -26,7 +27,7 @@ export const settingsHandlers: Handlers<typeof settingsRoutes> = {
   },
 
   "POST /api/v1/box/restart": async (deps, { by }) => {
-    const { startedAt } = await deps.status();
+    const { startedAt } = deps;
     deps.log.info("a restart was asked for", { by: by.name });
     deps.restart();
     return { startedAt };
@@ -35,7 +36,7 @@ export const settingsHandlers: Handlers<typeof settingsRoutes> = {
 
 /** Says no in words, beside the field it is about. */
 export async function changeSettings(
-  deps: Deps,
+  deps: Core,
   asked: Omit<SettingsChange, "at">,
   language: Language,
 ): Promise<Refusal | undefined> {
@@ -61,9 +62,9 @@ const labelOf = (all: readonly SettingState[], refused: Refusal, language: Langu
   return setting === undefined ? "" : said(setting, language).label;
 };
 
-async function settingsView(deps: Deps, language: Language): Promise<SettingsView> {
+async function settingsView(deps: Core, language: Language): Promise<SettingsView> {
   const { revision, waits } = deps.settings;
-  const { startedAt } = await deps.status();
+  const { startedAt } = deps;
   return {
     revision,
     waits,
@@ -72,14 +73,14 @@ async function settingsView(deps: Deps, language: Language): Promise<SettingsVie
   };
 }
 
-const observes = ({ accounting, box }: Deps): boolean =>
+const observes = ({ accounting, box }: Core): boolean =>
   accounting.ask({ name: "box", id: box })?.role === "observer";
 
 /** Notifications are the same at all boxes: the ledger holds them. */
 const isShared = (name: string): boolean => name.startsWith("messages.");
 
 /** A shared setting as it is in force, which another box may have set; an observer cannot change it. */
-function inForce(deps: Deps, state: SettingState): SettingState {
+function inForce(deps: Core, state: SettingState): SettingState {
   const notices = isShared(state.name) ? deps.accounting.ask({ name: "notices" }) : undefined;
   if (!notices) return state;
   const name = state.name.replace("messages.", "");

@@ -1,14 +1,15 @@
 // Status of the box, and its backup.
 import { isHeld } from "../../../domain/job.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { printAddress } from "../../printers/address.ts";
-import type { boxRoutes, StatusView } from "../routes/box.ts";
-import type { BoxStatus, Deps } from "../../../deps.ts";
+import { printAddress } from "../../../runtime/addresses.ts";
+import type { boxRoutes, StatusView } from "../routes/status.ts";
+import type { BoxStatus } from "../status.ts";
 import { findings } from "../findings.ts";
 import { clockView } from "../../network/handlers/network.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { SystemContext } from "../service.ts";
 
-export const boxHandlers: Handlers<typeof boxRoutes> = {
+export const boxHandlers: Handlers<typeof boxRoutes, SystemContext> = {
   "GET /api/v1/status": async (deps) => statusView(deps, await deps.status()),
 
   "GET /api/v1/findings": async (deps, { language }) => ({
@@ -22,7 +23,7 @@ export const boxHandlers: Handlers<typeof boxRoutes> = {
 };
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */
-export function statusView(deps: Deps, status: BoxStatus): StatusView {
+export function statusView(deps: SystemContext, status: BoxStatus): StatusView {
   const {
     ready: _ready,
     sandbox: _sandbox,
@@ -51,7 +52,7 @@ export function statusView(deps: Deps, status: BoxStatus): StatusView {
 }
 
 /** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
-export function jobCounts(deps: Deps): StatusView["jobs"] {
+export function jobCounts(deps: SystemContext): StatusView["jobs"] {
   const waiting = deps.accounting
     .ask({ name: "orders" })
     .filter(({ state }) => state === "asked" || state === "accepted");

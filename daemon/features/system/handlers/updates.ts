@@ -7,8 +7,9 @@ import type { UpdateState } from "../updates/orders.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { updateRoutes } from "../routes/updates.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { SystemContext } from "../service.ts";
 
-export const updateHandlers: Handlers<typeof updateRoutes> = {
+export const updateHandlers: Handlers<typeof updateRoutes, SystemContext> = {
   "GET /api/v1/update": async ({ updates }, { language }) => {
     const [running, last] = await Promise.all([updates.running(), updates.state()]);
     return defined({ running: running && releaseView(running), last: last && stateView(last, language) });

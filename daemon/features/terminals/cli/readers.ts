@@ -1,5 +1,5 @@
 // Commands `reader`: profiles of how readers write cards, and readers that are plugged in or on the network.
-import type { PluggedInView } from "../../printers/routes/discovery.ts";
+import type { PluggedInView } from "../routes/readers.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";

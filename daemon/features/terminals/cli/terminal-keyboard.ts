@@ -1,5 +1,5 @@
 // Shows a terminal at a keyboard: draws every change as it comes and sends the keys, in the order they were typed.
-import type { ScreenView } from "../../printers/routes/printing.ts";
+import type { ScreenView } from "../routes/terminals.ts";
 import { say } from "../../../words/index.ts";
 import type { Context } from "../../../cli/context.ts";
 import { errorMessage } from "../../../domain/error-message.ts";

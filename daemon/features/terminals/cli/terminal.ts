@@ -1,6 +1,6 @@
 // Commands `terminal`: the list, and a whole visit in text. At a keyboard the keys go to the pad; from a pipe, line by line.
 import { createInterface } from "node:readline";
-import type { ScreenView } from "../../printers/routes/printing.ts";
+import type { ScreenView } from "../routes/terminals.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { listed } from "../../../cli/input.ts";

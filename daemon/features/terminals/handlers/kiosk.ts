@@ -1,15 +1,15 @@
 // Screens beside a printer: bound to a terminal, drawn by a page, moved by touch.
 import type { PrinterName, TerminalName } from "../../../domain/ids.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { pageAddress, printAddress } from "../../printers/address.ts";
+import { pageAddress, printAddress } from "../../../runtime/addresses.ts";
 import type { KioskScreen, KioskView, kioskRoutes } from "../routes/kiosk.ts";
-import type { Deps } from "../../../deps.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { printerTitles, titleOf } from "../../jobs/job-printers.ts";
 import { presenceCode } from "../presence-code.ts";
+import type { TerminalsContext } from "../service.ts";
 
-export const kioskHandlers: Handlers<typeof kioskRoutes> = {
+export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {
   "GET /api/v1/terminals/{terminal}/screens": (deps, { params }) => ({
     screens: deps.accounting
       .ask({ name: "screens", terminal: params.terminal })
@@ -26,7 +26,7 @@ export const kioskHandlers: Handlers<typeof kioskRoutes> = {
     });
     if ("refused" in outcome) return outcome;
     // After the #: a browser keeps it to itself, no log and no proxy sees it.
-    const { http, https = http } = await deps.status();
+    const { http, https = http } = deps.addresses();
     const origin = deps.certificates.publicName === undefined ? browser.origin : undefined;
     return { token, address: `${origin ?? https}/kiosk#${token}` };
   },
@@ -80,10 +80,10 @@ export const kioskHandlers: Handlers<typeof kioskRoutes> = {
 const noTerminal = (terminal: TerminalName): Refusal =>
   refuse("no-such-thing", { kind: "terminal", name: terminal });
 
-async function kioskView(deps: Deps, name: TerminalName): Promise<KioskView | Refusal> {
+async function kioskView(deps: TerminalsContext, name: TerminalName): Promise<KioskView | Refusal> {
   const terminal = deps.accounting.ask({ name: "terminal", terminal: name });
   if (!terminal) return noTerminal(name);
-  const { ipp, ipps, http, https } = await deps.status();
+  const { ipp, ipps, http, https } = deps.addresses();
   const queues = deps.accounting.ask({ name: "queues" });
   const usual = deps.accounting.ask({ name: "default-queue" });
   const here = [usual, ...queues].find((queue) =>
@@ -102,7 +102,7 @@ async function kioskView(deps: Deps, name: TerminalName): Promise<KioskView | Re
 }
 
 /** Opened by a phone's camera: the portal, with the printer beside this screen chosen. */
-function portalAddress(deps: Deps, listening: string, printers: readonly PrinterName[]): string {
+function portalAddress(deps: TerminalsContext, listening: string, printers: readonly PrinterName[]): string {
   const url = new URL(pageAddress(listening, new URL(listening).hostname));
   const [printer, ...others] = printers;
   if (printer === undefined || others.length > 0) return url.href;
@@ -111,7 +111,7 @@ function portalAddress(deps: Deps, listening: string, printers: readonly Printer
 }
 
 /** Last known condition of the printers beside it. */
-const besideOf = (deps: Deps, name: TerminalName): KioskView["printers"] =>
+const besideOf = (deps: TerminalsContext, name: TerminalName): KioskView["printers"] =>
   (deps.accounting.ask({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
     const { state, reasons } = deps.printers.condition(printer);
     return { name: printer, ...titleOf(deps, printer), state, reasons: [...reasons] };

@@ -8,17 +8,24 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { cardFormText } from "../../../words/card-form.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { ReaderProfileView, readerRoutes } from "../routes/readers.ts";
-import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { refuseFields } from "../../../http/problems.ts";
 import { changeSettings } from "../../system/handlers/settings.ts";
+import type { TerminalsContext } from "../service.ts";
 
 /** Time for a known card to be found and shown twice. */
 const showMs = 60_000;
 /** Readers repeat a card that lies on them; one that is shown again comes later. */
 const againMs = 700;
 
-export const readerHandlers: Handlers<typeof readerRoutes> = {
+export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
+  "GET /api/v1/discovery/devices": async (deps) => ({
+    devices: (await deps.terminals.unused()).map(({ could, ...device }) => ({
+      ...device,
+      ...(could ? { could: [...could] } : {}),
+    })),
+  }),
+
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
     profiles: Object.values(accounting.ask({ name: "reader-profiles" })).map((profile) =>
       viewed(profile, language),
@@ -101,7 +108,10 @@ const viewed = ({ name, form }: ReaderProfile, language: Language): ReaderProfil
 });
 
 /** A card is known by the number that was typed, else by belonging to a user. */
-function meant({ accounting, secrets }: Deps, typed: string | undefined): (number: string) => boolean {
+function meant(
+  { accounting, secrets }: TerminalsContext,
+  typed: string | undefined,
+): (number: string) => boolean {
   if (typed === undefined)
     return (number) =>
       accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
@@ -110,7 +120,7 @@ function meant({ accounting, secrets }: Deps, typed: string | undefined): (numbe
 }
 
 async function readTwice(
-  { terminals, clock }: Deps,
+  { terminals, clock }: TerminalsContext,
   terminal: TerminalName,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
@@ -136,7 +146,7 @@ interface DeviceSetting {
   readonly profile?: string;
 }
 
-function settingsOf({ settings }: Deps): readonly TerminalSetting[] {
+function settingsOf({ settings }: TerminalsContext): readonly TerminalSetting[] {
   const { text = "[]" } = settings.list().find(({ name }) => name === "terminals") ?? {};
   const written = typedValue("terminals", text);
   return Array.isArray(written) ? written : [];
@@ -150,14 +160,14 @@ interface DeviceChange {
 
 /** Lets a terminal use a device that is plugged in. */
 export const giveDevice = (
-  deps: Deps,
+  deps: TerminalsContext,
   asked: DeviceChange,
   device: DeviceSetting,
 ): Promise<{ readonly done: true } | Refusal> =>
   changeDevices(deps, asked, (devices) => [...devices, device]);
 
 async function changeDevices(
-  deps: Deps,
+  deps: TerminalsContext,
   { terminal: name, by, language }: DeviceChange,
   change: (devices: readonly DeviceSetting[]) => readonly DeviceSetting[],
 ): Promise<{ readonly done: true } | Refusal> {
@@ -172,7 +182,7 @@ async function changeDevices(
 }
 
 function changeDevice(
-  deps: Deps,
+  deps: TerminalsContext,
   asked: DeviceChange & { readonly device: string },
   change: (device: DeviceSetting) => readonly DeviceSetting[],
 ): Promise<{ readonly done: true } | Refusal> | Refusal {
@@ -184,7 +194,7 @@ function changeDevice(
   );
 }
 
-const isKnown = ({ accounting }: Deps, terminal: TerminalName): boolean =>
+const isKnown = ({ accounting }: TerminalsContext, terminal: TerminalName): boolean =>
   accounting.ask({ name: "terminal", terminal }) !== undefined;
 const noTerminal = (terminal: TerminalName): Refusal =>
   refuse("no-such-thing", { kind: "terminal", name: terminal });

@@ -1,12 +1,13 @@
 // The strip below a demonstration's screen. A box without simulated devices refuses all of it.
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { simulationRoutes } from "../routes/simulation.ts";
-import type { Deps, Simulation } from "../../../deps.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Call, Handlers } from "../../../http/handler.ts";
+import type { TerminalsContext } from "../service.ts";
 
 type Routes = typeof simulationRoutes;
 
-export const simulationHandlers: Handlers<Routes> = {
+export const simulationHandlers: Handlers<Routes, TerminalsContext> = {
   "GET /api/v1/kiosk/simulation": (deps, call) => {
     const simulation = played(deps);
     if ("refused" in simulation) return simulation;
@@ -40,9 +41,11 @@ export const simulationHandlers: Handlers<Routes> = {
   },
 };
 
-const played = (deps: Deps): Simulation | Refusal =>
+const played = (deps: TerminalsContext): Simulation | Refusal =>
   deps.simulation ??
   refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
 
-const beside = (deps: Deps, { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">) =>
-  deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];
+const beside = (
+  deps: TerminalsContext,
+  { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">,
+) => deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];

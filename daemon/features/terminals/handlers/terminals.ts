@@ -4,13 +4,13 @@ import type { TerminalName } from "../../../domain/ids.ts";
 import type { Terminal } from "../../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Language } from "../../../words/index.ts";
-import type { ScreenView, TerminalView, terminalRoutes } from "../../printers/routes/printing.ts";
-import type { Deps } from "../../../deps.ts";
+import type { ScreenView, terminalRoutes, TerminalView } from "../routes/terminals.ts";
 import { deviceSentence } from "../../system/findings.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { TerminalsContext } from "../service.ts";
 
-export const terminalHandlers: Handlers<typeof terminalRoutes> = {
+export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext> = {
   "GET /api/v1/terminals": (deps, { language }) => ({
     terminals: deps.accounting
       .ask({ name: "terminals" })
@@ -50,7 +50,7 @@ export const terminalHandlers: Handlers<typeof terminalRoutes> = {
 };
 
 const terminalView = (
-  deps: Deps,
+  deps: TerminalsContext,
   { name, printers, version = 1 }: Terminal,
   language: Language,
 ): TerminalView => ({
@@ -74,7 +74,7 @@ const terminalView = (
 const noTerminal = (terminal: TerminalName): Refusal =>
   refuse("no-such-thing", { kind: "terminal", name: terminal });
 
-function shown(deps: Deps, terminal: TerminalName, language: Language): ScreenView | Refusal {
+function shown(deps: TerminalsContext, terminal: TerminalName, language: Language): ScreenView | Refusal {
   const screen = deps.terminals.screen(terminal, language);
   if (!screen) return noTerminal(terminal);
   return {

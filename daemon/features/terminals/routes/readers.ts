@@ -1,6 +1,6 @@
 // Reader profiles, and the devices of terminals: set up, given a profile, taken away.
 import { z } from "zod";
-import { pluggedIn } from "../../printers/routes/discovery.ts";
+
 import { note, defineRoutes } from "../../../http/route.ts";
 import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
 
@@ -33,7 +33,43 @@ const terminal = z.object({ terminal: terminalName });
 const device = terminal.extend({ device: z.string().min(1).max(100) });
 const profile = z.object({ profile: profileName });
 
+const usbId = z.string().regex(/^[0-9a-f]{4}$/);
+
+const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
+
+/** A device that is plugged in, known by its USB ids, and by its serial number where it has one. */
+const pluggedIn = z
+  .object({
+    driver: z.string().min(1).max(64),
+    kind: deviceKind,
+    vendorId: usbId,
+    productId: usbId,
+    serialNumber: z.string().min(1).max(126).exactOptional(),
+    /** Socket or name of a PC/SC reader that ids and serial number do not tell from others. One that is not on USB has the ids 0000. */
+    port: z.string().min(1).max(200).exactOptional(),
+    /** Its maker's name for it. */
+    name: z.string().exactOptional(),
+    /** A driver knows its ids; else it only seems to be one. */
+    known: z.literal(true).exactOptional(),
+    /** Things that one which is not known could be. */
+    could: z.array(z.object({ driver: z.string(), kind: deviceKind })).exactOptional(),
+  })
+  .meta({ id: "PluggedIn" });
+
 export const readerRoutes = defineRoutes({
+  "GET /api/v1/discovery/devices": {
+    summary: {
+      en: "Readers and keypads that are plugged in, and that no setting names",
+      fr: "Les lecteurs et claviers branchés qu'aucun réglage ne nomme",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ devices: z.array(pluggedIn) }),
+  },
   "GET /api/v1/reader-profiles": {
     summary: {
       en: "How the makes of readers here write cards",
@@ -142,3 +178,5 @@ export const readerRoutes = defineRoutes({
     answer: done,
   },
 });
+
+export type PluggedInView = z.output<typeof pluggedIn>;

@@ -1,6 +1,6 @@
 // Commands `till`: the cash desk.
 import type { Argv } from "yargs";
-import type { TillLineView, TillView } from "../routes/tills.ts";
+import type { TillLineView, TillView } from "../routes.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { TillName } from "../../../domain/ids.ts";
 import { type Money, money } from "../../../domain/money.ts";

@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import type { Listen } from "../../../../config/index.ts";
-import type { Tls } from "../../../features/network/certificates/state.ts";
+import type { Tls } from "../../tls.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { Log } from "../../log.ts";
 import type { MailOrigin } from "./received-mail.ts";

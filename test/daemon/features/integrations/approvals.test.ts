@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { carryOutDue } from "../../../../daemon/http/carry-out.ts";
 import { approvalMs } from "../../../../daemon/domain/approval.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { until } from "../../../e2e/box-process.ts";
 import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
+import { carryOutApprovedActs } from "../../../fakes/api-parts.ts";
 
 async function ruled() {
   const it = await furnished();
@@ -58,10 +58,10 @@ test("money above the limit waits for another administrator, and is given once",
       .status,
     403,
   );
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   assert.equal(await balance(it), before + 1_000_000);
   assert.equal((await judge(other, true)).status, 200);
-  for (let i = 0; i < 2; i++) await carryOutDue(it.box.deps);
+  for (let i = 0; i < 2; i++) await carryOutApprovedActs(it.box.deps);
   assert.equal(await balance(it), before + 2_000_001);
   assert.deepEqual([(await acts())[0].state, (await acts())[0].judge], ["done", "other"]);
 });
@@ -74,7 +74,7 @@ test("a long list waits with its file; limits are not lifted alone", async () =>
   const login = async () => (await ask(it.web, "GET", "/api/v1/users/zoe")).status;
   assert.equal(await login(), 404);
   await judge(other, true);
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   assert.equal(await login(), 200);
   assert.equal(
     (await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 0, people: 0 } })).json.code,
@@ -107,7 +107,7 @@ test("another request under the same key is another act: nobody approves a sum t
   await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_001, "same"));
   await judge(other, true);
   await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(90_000_000, "same"));
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   assert.equal(await balance(it), before + 1_000_001);
   assert.deepEqual(
     (await acts()).map(({ amount }: { amount: number }) => amount).toSorted(),
@@ -154,7 +154,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
   const { propose } = deps.accounting;
   // The upkeep comes just when the request is kept, and the state does not know it yet.
   const asking = async (...asked: Parameters<typeof propose>) => {
-    if (asked[0].name === "ask-approval") await carryOutDue(deps);
+    if (asked[0].name === "ask-approval") await carryOutApprovedActs(deps);
     return propose(...asked);
   };
   Object.assign(deps.accounting, { propose: asking });
@@ -168,7 +168,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
   await judge(other, true);
   let runs = 0;
   const importer = { ...deps.importer, run: () => Promise.reject(new Error(`stopped ${++runs}`)) };
-  for (let i = 0; i < 3; i++) await carryOutDue({ ...deps, importer });
+  for (let i = 0; i < 3; i++) await carryOutApprovedActs({ ...deps, importer });
   assert.equal(runs, 1);
   assert.equal((await acts())[0].state, "failed");
 });
@@ -215,7 +215,7 @@ test("credit for many people waits, and each is given it once; so does lifting t
   assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);
   assert.deepEqual(await balances(), [0, 0, 0]);
   await judge(other, true);
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
   assert.deepEqual(await balances(), [10_000, 10_000, 10_000]);
   const limit = (limited: boolean) =>
@@ -234,7 +234,7 @@ test("a regular grant for a group waits with its sum for a year; a smaller one h
   assert.equal((await plan(20_000)).json.code, "approval-needed");
   assert.deepEqual([(await acts()).map(sizeOf), await plans()], [[["grant", 3, 720_000]], []]);
   await judge(other, true);
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   assert.deepEqual(await plans(), [20_000]);
   assert.equal((await plan(10_000)).status, 200);
   assert.equal((await plan(10_000, "day")).json.code, "approval-needed");
@@ -280,7 +280,7 @@ test("credit in a list that comes each night waits once", async () => {
     (await ask(boss, "PUT", "/api/v1/sources/paying", { body: { list } })).json.code,
     "approval-needed",
   );
-  await carryOutDue(it.box.deps);
+  await carryOutApprovedActs(it.box.deps);
   await ended();
   assert.equal((await ask(boss, "GET", "/api/v1/users/zoe")).json.balance, 50_000);
   assert.equal(await send("credit"), undefined);

@@ -1,7 +1,6 @@
 // Tests deletions that can be undone: what an administrator is told is true, and stays true.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Deps } from "../../../../daemon/deps.ts";
 import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
 import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
@@ -12,6 +11,7 @@ import type { Command } from "../../../../daemon/state/commands.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { quiet } from "../../printing/spool-fixture.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 
 const by = { kind: "operator", name: "desk" } as const;
 const asAnn = { kind: "user", name: "ann" } as const;
@@ -45,7 +45,7 @@ function waiting() {
     reason: "cash",
   });
   const { id: job } = fake.hold("letter", ann);
-  const deps: Deps = { ...fake.deps, log: quiet };
+  const deps: BoxParts = { ...fake.deps, log: quiet };
   const isThere = (): boolean => deps.accounting.ask({ name: "job", id: job }) !== undefined;
   return { clock, fake, deps, job, isThere, deletion: { job, by, reason: "sent twice" } };
 }
@@ -67,7 +67,10 @@ test("a deletion is undone in time, and refused to be once the document is destr
 });
 
 /** Another box of the cluster: the same records, and nothing that this one remembers. */
-const elsewhere = (deps: Deps, clock: ManualClock): Deps => ({ ...deps, deletions: new Deletions(clock) });
+const elsewhere = (deps: BoxParts, clock: ManualClock): BoxParts => ({
+  ...deps,
+  deletions: new Deletions(clock),
+});
 
 test("no other box releases a job while its deletion can be undone; undone there, it waits again", async () => {
   const { clock, deps, job, isThere, deletion } = waiting();
@@ -90,8 +93,8 @@ test("a job that another box released meanwhile is stopped and deleted", async (
   const propose = (async (command: Command) =>
     command.name === "delete-later"
       ? refuse("box-cut-off")
-      : linked.accounting.propose(command)) as Deps["accounting"]["propose"];
-  const deps: Deps = { ...linked, accounting: { ...linked.accounting, propose } };
+      : linked.accounting.propose(command)) as BoxParts["accounting"]["propose"];
+  const deps: BoxParts = { ...linked, accounting: { ...linked.accounting, propose } };
   await deleteSoon(deps, deletion, 10, "en");
   assert.ok(!isRefusal(await deps.release({ id: "c-2" as CommandId, job, printer: hall, by: asAnn })));
   assert.deepEqual(await keepJob(elsewhere(deps, clock), job, by), refuse("job-not-possible"));
@@ -102,8 +105,8 @@ test("a job that another box released meanwhile is stopped and deleted", async (
 
 test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
   const { deps, job, isThere, deletion } = waiting();
-  const silent: Deps = { ...deps, away: () => ({ box: "south" }) };
-  const cutOff: Deps = {
+  const silent: BoxParts = { ...deps, away: () => ({ box: "south" }) };
+  const cutOff: BoxParts = {
     ...silent,
     accounting: { ...deps.accounting, propose: async () => refuse("box-cut-off") as never },
   };
@@ -120,7 +123,7 @@ test("a store that does not answer when the time is over is asked again", async 
     if (command.name === "cancel-job" && asked++ === 0)
       throw new Fault("store-unavailable", "no answer", { retry: "later" });
     return deps.accounting.propose(command);
-  }) as Deps["accounting"]["propose"];
+  }) as BoxParts["accounting"]["propose"];
   await deleteSoon({ ...deps, accounting: { ...deps.accounting, propose } }, deletion, 10, "en");
   clock.advance(10_000);
   await settled();

@@ -6,9 +6,9 @@ import { createTransport } from "nodemailer";
 import type Mail from "nodemailer/lib/mailer/index.js";
 import type { Options as SMTPOptions } from "nodemailer/lib/smtp-transport/index.js";
 import { printMail } from "../../../../daemon/features/jobs/mail-print.ts";
-import type { Deps, Upload } from "../../../../daemon/deps.ts";
+import type { Upload } from "../../../../daemon/features/jobs/listeners/uploads.ts";
 import { issue, makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import type { Tls } from "../../../../daemon/features/network/certificates/state.ts";
+import type { Tls } from "../../../../daemon/runtime/tls.ts";
 import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/scan.ts";
@@ -26,6 +26,7 @@ import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { needs } from "../../../setup/tools.ts";
 import { amelie, operator, pages, school } from "../../state/school.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 
 const address = "documents@school.example";
 const { publicKey, privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
@@ -216,7 +217,7 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
   const scans: string[] = [];
   // The first time there is no room for it.
   let isFull = true;
-  const take: Deps["scans"]["take"] = async ({ scanner: from, name, document }) => {
+  const take: BoxParts["scans"]["take"] = async ({ scanner: from, name, document }) => {
     const text = await textOf(document);
     if (isFull) return refuse("spool-full");
     scans.push(`${from} ${name} ${text}`);

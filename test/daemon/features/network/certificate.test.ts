@@ -10,6 +10,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ask, served } from "../../http/asking.ts";
+import { webAppOf } from "../../../fakes/api-parts.ts";
 
 const day = 24 * 60 * 60_000;
 const name = "print.school.example";
@@ -58,7 +59,7 @@ test("a browser is told to come over TLS only where somebody else vouches for th
   const { key, chain: cert } = await makeAuthority("x", { clock: systemClock, random: systemRandom });
   await using it = await served(() => undefined, box);
   const at = { host: "127.0.0.1", port: 0 };
-  const api = await startApi(box.deps, {
+  const api = await startApi(box.deps, webAppOf(box.deps), {
     data: it.data,
     http: at,
     https: { ...at, host: "localhost", tls: { key, cert } },

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AlertWatch } from "../../../../daemon/features/notifications/alerts.ts";
 import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
-import type { Deps } from "../../../../daemon/deps.ts";
 import { alerts, deviceAlerts } from "../../../../daemon/books/alerts.ts";
 import { BooksFile } from "../../../../daemon/books/books.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
@@ -15,6 +14,7 @@ import { fakeBox, type FakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { byBox, hall, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -125,7 +125,7 @@ test("the report sums up a period's alerts by printer, and each number is that o
   stands("unreachable");
   await pass(2 * hourMs);
   const books = ledgerOf(fake);
-  const deps: Deps = {
+  const deps: BoxParts = {
     ...fake.deps,
     books: {
       ...fake.deps.books,

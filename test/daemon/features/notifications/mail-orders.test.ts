@@ -1,7 +1,8 @@
 // Tests mails about incidents and messages by mail: one for each, however many boxes see or could send it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reportIncidents, sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
+import { sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
+import { reportIncidents } from "../../../../daemon/features/system/incidents.ts";
 import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
-import type { Deps } from "../../../../daemon/deps.ts";
 import type { Scanner } from "../../../../daemon/domain/scan.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { ask, furnished } from "../../http/asking.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 
 test("a kept password goes to no other file server", async () => {
   await using it = await furnished();
@@ -28,7 +28,7 @@ test("a mail of which one scan does not fit leaves none: it comes once more", as
     },
     remove: async (id: string) => void there.delete(id),
   };
-  const deps = { scans, log: { warn: () => undefined } } as unknown as Deps;
+  const deps = { scans, log: { warn: () => undefined } } as unknown as BoxParts;
   const mail = { documents: ["a", "b"].map((title) => ({ title, content: Buffer.from(title) })) } as never;
   assert.equal(await takeMailedScans(deps, mail, { name: "copier" } as Scanner), "later");
   assert.deepEqual([...there], []);

@@ -14,7 +14,7 @@ import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
-import { TerminalVisits } from "../../../../daemon/features/scans/terminal-visits.ts";
+import { TerminalVisits } from "../../../../daemon/terminals/terminal-visits.ts";
 import { DeadlineError } from "../../../runner/deadline.ts";
 
 export const amelie = "u-amelie" as UserId;

@@ -10,7 +10,7 @@ import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import { DirectoryPasswords, rememberedMs } from "../../../../daemon/features/sign-in/directory-passwords.ts";
 import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
-import { sourceDirectories } from "../../../../daemon/features/sign-in/source-directories.ts";
+import { sourceDirectories } from "../../../../daemon/features/directories/source-directories.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

@@ -1,8 +1,8 @@
 // Tests findings about damage that would otherwise show only when users are refused: keys, documents, and boxes with an older copy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { FindingView } from "../../../../daemon/features/system/routes/box.ts";
-import type { BoxStatus } from "../../../../daemon/deps.ts";
+import type { FindingView } from "../../../../daemon/features/system/routes/status.ts";
+import type { BoxStatus } from "../../../../daemon/features/system/status.ts";
 import type { Halt } from "../../../../daemon/domain/cut-off.ts";
 import { ask, served } from "../../http/asking.ts";
 

@@ -1,7 +1,7 @@
 // Tests findings about devices: each fault in both languages, with its remedy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DeviceCondition } from "../../../../daemon/deps.ts";
+import type { DeviceCondition } from "../../../../daemon/features/terminals/terminal-access.ts";
 import { paymentFaultCodes } from "../../../../devices/index.ts";
 import { ask, served } from "../../http/asking.ts";
 

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { placesOf } from "../../../../daemon/listen-addresses.ts";
-import { searchedBy } from "../../../../daemon/features/system/site.ts";
+import { searchedBy } from "../../../../daemon/features/printers/printer-access.ts";
 import { allInterfaces, loopback } from "../../../../daemon/printing/printers/discovery/interfaces.ts";
 import { readSettings } from "../../../../daemon/settings.ts";
 

@@ -1,7 +1,7 @@
 // Tests the demonstration's strip: a box without simulated devices refuses it, whoever asks.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Simulation } from "../../../../daemon/deps.ts";
+import type { Simulation } from "../../../../daemon/features/terminals/simulation.ts";
 import { ask, furnished, screenOf } from "../../http/asking.ts";
 
 const routes = [

@@ -8,7 +8,7 @@ import { buffer } from "node:stream/consumers";
 import type { Readable } from "node:stream";
 import { test } from "node:test";
 import { archiveOf } from "../../../../daemon/features/tills/archive.ts";
-import { closeDue } from "../../../../daemon/features/tills/handlers/tills.ts";
+import { closeDue } from "../../../../daemon/features/tills/period-closing.ts";
 import { openBooks } from "../../../../daemon/books/index.ts";
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

@@ -2,7 +2,7 @@
 import { SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { PriceView } from "../../../../daemon/features/printers/routes/printing.ts";
+import type { PriceView } from "../../../../daemon/features/printers/routes/prices.ts";
 import { useAct } from "../../../shared/act.ts";
 import { ask } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";

@@ -3,7 +3,7 @@ import { Anchor, Group, Stack, Text, Title } from "@mantine/core";
 import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { StatusView } from "../../../../daemon/features/system/routes/box.ts";
+import type { StatusView } from "../../../../daemon/features/system/routes/status.ts";
 import Code from "../../../shared/code.tsx";
 import { Opening } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";

@@ -1,0 +1,82 @@
+// The core of a box: what every feature may use. Anything else that a feature needs is named in its own
+// `service.ts` and handed over by `daemon/features.ts`.
+import type { BoxId } from "./domain/ids.ts";
+import type { Config } from "../config/index.ts";
+import type { BoxSettings } from "./settings.ts";
+import type { Accounting, BoxAccounting } from "./accounting.ts";
+import type { LedgerReader } from "./books/ledger-reader.ts";
+import type { CutOff } from "./domain/cut-off.ts";
+import type { Secrets } from "./runtime/secrets.ts";
+import type { Clock } from "./runtime/clock.ts";
+import type { ClockWatch } from "./runtime/clock-watch.ts";
+import type { Random } from "./runtime/random.ts";
+import type { Log } from "./runtime/log.ts";
+import type { HttpClient } from "./runtime/outgoing/http-client.ts";
+import type { Mailer } from "./runtime/mail/mailer.ts";
+import type { BoxRole } from "./domain/box.ts";
+import type { Guard } from "./runtime/outgoing/guard.ts";
+import type { Shutdown } from "./runtime/shutdown.ts";
+import type { CatchUp } from "./http/catch-up.ts";
+
+/** The part of a box that handlers get with each request, besides the service of their own feature. */
+export interface Core {
+  readonly box: BoxId;
+  readonly version: string;
+  /** When this run of the box began, in ms since 1970. */
+  readonly startedAt: number;
+  /** The data directory. */
+  readonly data: string;
+  /** The settings in force. Settings that apply without a restart change in this object. */
+  readonly config: Config;
+  readonly settings: Pick<BoxSettings, "config" | "list" | "revision" | "waits" | "undone" | "change">;
+  readonly currency: string;
+  /** The site's time zone, by its IANA name. */
+  readonly zone: string;
+  /** The replicated state. In a request of an operator with a scope, it shows only what is in that scope. */
+  readonly accounting: Accounting;
+  /** The ledger, narrowed to an operator's scope in the same way. */
+  readonly books: LedgerReader;
+  /**
+   * Waits until the job records and the ledger hold what this box has acknowledged. The HTTP server calls it
+   * before every handler.
+   */
+  readonly catchUp: CatchUp;
+  /** Tells whether this box is cut off from its cluster. */
+  readonly cutOff: CutOff;
+  readonly secrets: Pick<
+    Secrets,
+    | "cardIndex"
+    | "cardIndexes"
+    | "mac"
+    | "codeIndex"
+    | "hashSecret"
+    | "verifySecret"
+    | "seal"
+    | "unseal"
+    | "newToken"
+    | "tokenHash"
+  >;
+  readonly clock: Clock;
+  /** Tells whether the clock can be trusted. */
+  readonly time: Pick<ClockWatch, "trust" | "confirm">;
+  readonly random: Random;
+  readonly log: Log;
+  /** The client for all requests to web servers. */
+  readonly http: HttpClient;
+  readonly mailer: Pick<Mailer, "isSetUp" | "servers" | "pending" | "attempt" | "retry" | "send">;
+}
+
+/** The core as a feature's `start` gets it: with all keys and settings, and the list of things to stop. */
+export interface StartupCore extends Core {
+  readonly role: BoxRole;
+  readonly accounting: BoxAccounting;
+  readonly settings: BoxSettings;
+  readonly secrets: Secrets;
+  readonly time: ClockWatch;
+  readonly mailer: Mailer;
+  /** Decides which addresses the box may connect to. */
+  readonly guard: Guard;
+  readonly newId: () => string;
+  /** A feature adds each timer and listener that it starts. They are stopped in reverse order. */
+  readonly shutdown: Shutdown;
+}

@@ -1,0 +1,296 @@
+// The one list of features: starts each with what it needs, and joins their handlers into the API. A feature
+// may use only those that come before it here.
+import * as network from "./features/network/index.ts";
+import * as signIn from "./features/sign-in/index.ts";
+import * as printers from "./features/printers/index.ts";
+import * as limits from "./features/limits/index.ts";
+import * as credit from "./features/credit/index.ts";
+import * as vouchers from "./features/vouchers/index.ts";
+import * as people from "./features/people/index.ts";
+import * as directories from "./features/directories/index.ts";
+import * as tills from "./features/tills/index.ts";
+import * as payments from "./features/payments/index.ts";
+import * as printRoom from "./features/print-room/index.ts";
+import * as copiers from "./features/copiers/index.ts";
+import * as terminals from "./features/terminals/index.ts";
+import * as scans from "./features/scans/index.ts";
+import * as jobs from "./features/jobs/index.ts";
+import * as printServers from "./features/print-servers/index.ts";
+import * as notifications from "./features/notifications/index.ts";
+import * as reports from "./features/reports/index.ts";
+import * as integrations from "./features/integrations/index.ts";
+import * as privacy from "./features/privacy/index.ts";
+import * as backup from "./features/backup/index.ts";
+import * as clusterFeature from "./features/cluster/index.ts";
+import * as system from "./features/system/index.ts";
+import type { EngineAccess } from "./boxes/cut-off.ts";
+import type { OpenLedger } from "./books/ledger-reader.ts";
+import type { Printing } from "./printing/start.ts";
+import type { Cluster } from "./boxes/boxes-service.ts";
+import type { LogFiles } from "./runtime/log-files.ts";
+import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
+import type { Addresses } from "./runtime/addresses.ts";
+import type { Core, StartupCore } from "./core.ts";
+import { carryOutApproved } from "./http/approvals/carry-out.ts";
+import { startApi } from "./http/api.ts";
+import { defined } from "./domain/defined.ts";
+import { type Handlers, withService } from "./http/handler.ts";
+import { contract, type Contract } from "./contract.ts";
+import type { WebApp } from "./http/web-app.ts";
+
+/** The service of each feature whose handlers need more than the core. */
+export interface Services {
+  readonly network: network.NetworkService;
+  readonly signIn: signIn.SignInService;
+  readonly printers: printers.PrintersService;
+  readonly limits: limits.LimitsService;
+  readonly vouchers: vouchers.VouchersService;
+  readonly people: people.PeopleService;
+  readonly directories: directories.DirectoriesService;
+  readonly payments: payments.PaymentsService;
+  readonly copiers: copiers.CopiersService;
+  readonly terminals: terminals.TerminalsService;
+  readonly scans: scans.ScansService;
+  readonly jobs: jobs.JobsService;
+  readonly printServers: printServers.PrintServersService;
+  readonly notifications: notifications.NotificationsService;
+  readonly reports: reports.ReportsService;
+  readonly integrations: integrations.IntegrationsService;
+  readonly privacy: privacy.PrivacyService;
+  readonly backup: backup.BackupService;
+  readonly cluster: clusterFeature.ClusterService;
+  readonly system: system.SystemService;
+}
+
+/** The parts of a box below the features that only a few of them need. */
+export interface Platform {
+  readonly engine: Engine;
+  readonly offline: EngineAccess["offline"];
+  readonly ledger: OpenLedger;
+  readonly printing: Printing;
+  readonly cluster: Cluster;
+  readonly logFiles: LogFiles;
+  readonly listen: ListenAddresses;
+  /** Restarts the box a moment later. */
+  readonly restart: () => void;
+  readonly restoring: Pick<backup.BackupNeeds, "restored" | "prepareRestore" | "restore">;
+  readonly moneyMoved: () => boolean;
+  /** Tells whether the clock is reliable enough to delete data by its age. */
+  readonly isClockRight: () => boolean;
+}
+
+export interface StartedFeatures {
+  readonly addresses: Addresses;
+  /** The text for the machine's console while the box has no administrator. */
+  readonly notice: string | undefined;
+}
+
+/** Starts all features, then the API. The box is ready when this resolves. */
+export async function startFeatures(core: StartupCore, platform: Platform): Promise<StartedFeatures> {
+  const { listen } = platform;
+  const listening: Addresses = { ipp: "", http: "" };
+  const services = await startServices(core, platform, listening);
+  const app = createWebApp(core, services);
+  if (core.role !== "observer") core.shutdown.add("large acts", carryOutApproved(core, app.handlers).stop);
+  const { tls } = services.network.certificates;
+  const api = await startApi(core, app, {
+    data: core.data,
+    http: listen.http,
+    ...(listen.https && tls ? { https: { ...listen.https, tls } } : {}),
+  });
+  core.shutdown.add("api", () => api.stop());
+  Object.assign(listening, api.addresses);
+  core.guard.listens(Object.values(portsOf(listening)));
+  await services.printers.announce();
+  return {
+    addresses: listening,
+    notice: system.setupNotice(services.system, listening, core.config.language).text,
+  };
+}
+
+/** Starts the features that concern people, printers and money. */
+async function startBasics(core: StartupCore, platform: Platform, listening: Addresses) {
+  const {
+    engine: { clustered },
+    ledger,
+    printing,
+    cluster,
+    listen,
+  } = platform;
+  const net = await network.start(core, { listen, listening });
+  const { certificates, addresses } = net;
+  const ldap = directories.sourceDirectories({ ...core, log: core.log.child("sign-in") });
+  const auth = await signIn.start(core, { certificates, addresses, clustered, directories: ldap });
+  const devices = printers.start(core, { certificates, addresses, printing, listen, listening });
+  const users = people.start(core, {
+    signIn: auth,
+    printers: devices.printers,
+    documentFormats: printing.reads,
+  });
+  credit.start(core);
+  return {
+    network: net,
+    signIn: auth,
+    printers: devices,
+    limits: limits.start(core, { cluster }),
+    vouchers: vouchers.start({ addresses }),
+    people: users,
+    directories: directories.start(core, { ledger }),
+    tills: tills.start(core, { visits: users.visits }),
+    payments: payments.start(core, { certificates, addresses, ledger, clustered }),
+    copiers: copiers.start(core, { nextNumber: () => printing.spool.nextNumber() }),
+  };
+}
+
+async function startServices(core: StartupCore, platform: Platform, listening: Addresses) {
+  const {
+    engine,
+    offline,
+    ledger,
+    printing,
+    cluster,
+    logFiles: kept,
+    listen,
+    restart,
+    moneyMoved,
+    isClockRight,
+  } = platform;
+  const basics = await startBasics(core, platform, listening);
+  const { certificates, addresses } = basics.network;
+  const { signIn: passwords, present, forgetPasswords } = basics.signIn;
+  const { cardReading, cardClaims, binding, visits } = basics.people;
+  const site = { certificates, addresses, printers: basics.printers.printers };
+  const terminalsService = await terminals.start(core, {
+    ...site,
+    ...basics.tills,
+    ...basics.copiers,
+    printing,
+    signIn: passwords,
+    cardReading,
+    binding,
+  });
+  const { identify, stay, terminalSessions } = terminalsService;
+  const scansService = await scans.start(core, {
+    printing,
+    visits: terminalSessions,
+    stay,
+    ...defined({ others: engine.clustered }),
+  });
+  const jobsService = await jobs.start(core, {
+    ...site,
+    ...scansService,
+    printing,
+    visits,
+    signIn: passwords,
+    present,
+    identify,
+    listen,
+    listening,
+  });
+  const { upload } = jobsService;
+  const backupService = backup.start(core, { ...platform.restoring, ledger, engine, signIn: passwords });
+  return {
+    ...basics,
+    terminals: terminalsService,
+    scans: scansService,
+    jobs: jobsService,
+    printServers: printServers.start({ certificates, upload }),
+    notifications: notifications.start(core, { ...site, cluster }),
+    reports: reports.start(core, { ...jobsService, cluster }),
+    integrations: integrations.start(core),
+    privacy: privacy.start(core, {
+      ...scansService,
+      certificates,
+      addresses,
+      ledger,
+      engine,
+      offline,
+      kept,
+      forgetPasswords,
+      isClockRight,
+    }),
+    backup: backupService,
+    cluster: clusterFeature.start({ cluster }),
+    system: await system.start(core, {
+      ...basics.copiers,
+      signIn: basics.signIn,
+      printers: site.printers,
+      payments: basics.payments.payments,
+      terminals: terminalsService.terminals,
+      backup: backupService,
+      cardClaims,
+      upload,
+      cluster,
+      printing,
+      ledger,
+      engine,
+      kept,
+      restart,
+      moneyMoved,
+      isListening: () => listening.http !== "",
+    }),
+  };
+}
+
+/** A route of the contract without a handler does not compile. */
+export const joinHandlers = (services: Services): Handlers<Contract> => ({
+  ...withService(network.handlers, services.network),
+  ...withService(signIn.handlers, services.signIn),
+  ...withService(printers.handlers, services.printers),
+  ...withService(limits.handlers, services.limits),
+  ...credit.handlers,
+  ...withService(vouchers.handlers, services.vouchers),
+  ...withService(people.handlers, services.people),
+  ...withService(directories.handlers, services.directories),
+  ...tills.handlers,
+  ...withService(payments.handlers, services.payments),
+  ...printRoom.handlers,
+  ...withService(copiers.handlers, services.copiers),
+  ...withService(terminals.handlers, services.terminals),
+  ...withService(scans.handlers, services.scans),
+  ...withService(jobs.handlers, services.jobs),
+  ...withService(printServers.handlers, services.printServers),
+  ...withService(notifications.handlers, services.notifications),
+  ...withService(reports.handlers, services.reports),
+  ...withService(integrations.handlers, services.integrations),
+  ...withService(privacy.handlers, services.privacy),
+  ...withService(backup.handlers, services.backup),
+  ...withService(clusterFeature.handlers, services.cluster),
+  ...withService(system.handlers, services.system),
+});
+
+/** Everything that the features give to the HTTP server. */
+export function createWebApp(core: Core, services: Services): WebApp {
+  return {
+    routes: contract,
+    handlers: joinHandlers(services),
+    sessions: services.signIn,
+    probes: system.probes({ ...core, ...services.system }),
+    isOwnName: (name) => services.network.certificates.knows(name),
+    isNew: () => services.system.setup.isOpen() && core.accounting.ask({ name: "user-count" }) === 0,
+    followPrinters: (changed) => services.printers.printers.follow(changed),
+    takesForeignOrigin: (request) => signIn.bringsAnswer(request) || payments.bringsPayment(request),
+    addOtherAddresses(server, languageFor) {
+      network.addStrictness(server, { ...core, ...services.network });
+      network.addTrust(server, { ...core, ...services.network });
+      printers.addInstallers(server, { ...core, ...services.printers }, languageFor);
+      signIn.addSignInServices(server, { ...core, ...services.signIn });
+      payments.addPayments(server, { ...core, ...services.payments });
+    },
+  };
+}
+
+// For `daemon/box.ts`, which needs these before any feature starts.
+export {
+  giveUp,
+  prepareIn,
+  recordRestore,
+  restoreBox,
+  type RestoreInput,
+  type RestoreState,
+  restoreStateOf,
+  settle,
+} from "./features/backup/index.ts";
+import type { Engine } from "./boxes/engine.ts";
+export { repeatErasuresAfterRestore } from "./features/privacy/index.ts";
+export { deviceProblems } from "./features/terminals/index.ts";

@@ -1,0 +1,11 @@
+// All handlers of backup.
+import { nightlyBackupHandlers } from "./handlers/nightly-backup.ts";
+import { restoreHandlers } from "./handlers/restore.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { BackupContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, BackupContext> = {
+  ...nightlyBackupHandlers,
+  ...restoreHandlers,
+};

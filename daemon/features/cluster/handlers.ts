@@ -1,0 +1,11 @@
+// All handlers of cluster.
+import { clusterHandlers } from "./handlers/cluster.ts";
+import { invitationHandlers } from "./handlers/invitations.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { ClusterContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, ClusterContext> = {
+  ...clusterHandlers,
+  ...invitationHandlers,
+};

@@ -1,0 +1,8 @@
+// All routes of cluster.
+import { clusterRoutes } from "./routes/cluster.ts";
+import { invitationRoutes } from "./routes/invitations.ts";
+
+export const routes = {
+  ...clusterRoutes,
+  ...invitationRoutes,
+};

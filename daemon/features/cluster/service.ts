@@ -1,0 +1,9 @@
+// What the handlers of the cluster need besides the core.
+import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Core } from "../../core.ts";
+
+export interface ClusterService {
+  readonly cluster: Cluster;
+}
+
+export type ClusterContext = Core & ClusterService;

@@ -1,0 +1,9 @@
+// What the handlers of copiers need besides the core.
+import type { Copiers } from "./copiers.ts";
+import type { Core } from "../../core.ts";
+
+export interface CopiersService {
+  readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;
+}
+
+export type CopiersContext = Core & CopiersService;

@@ -1,0 +1,20 @@
+// All handlers of credit.
+import { bookMistakeHandlers } from "./handlers/book-mistakes.ts";
+import { debtHandlers } from "./handlers/debts.ts";
+import { entryHandlers } from "./handlers/entries.ts";
+import { givenBackHandlers } from "./handlers/given-back.ts";
+import { grantHandlers } from "./handlers/grants.ts";
+import { ledgerHandlers } from "./handlers/ledger.ts";
+import { receiptHandlers } from "./handlers/receipts.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+
+export const handlers: Handlers<typeof routes> = {
+  ...bookMistakeHandlers,
+  ...debtHandlers,
+  ...entryHandlers,
+  ...givenBackHandlers,
+  ...grantHandlers,
+  ...ledgerHandlers,
+  ...receiptHandlers,
+};

@@ -1,0 +1,112 @@
+// Routes of the ledger: its dump, its verification, and the statement of one user.
+import { z } from "zod";
+import { paymentMeans } from "../../../domain/movement.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { count, moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const lineOfBooks = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
+
+export const statementRow = z
+  .object({
+    id: z.string(),
+    at: time,
+    kind: z.string(),
+    amount: moneyOut,
+    balance: moneyOut,
+    n: z.int(),
+    by: z.string(),
+    reason: z.string().exactOptional(),
+    /** Way of the money, where it is not the kind's usual one. */
+    means: z.enum(paymentMeans).exactOptional(),
+    job: z.string().exactOptional(),
+    /** Title of the printed job, where the row pays for one. */
+    title: z.string().exactOptional(),
+    printer: z.string().exactOptional(),
+    refunded: moneyOut.exactOptional(),
+  })
+  .meta({ id: "StatementRow" });
+export type StatementRow = z.output<typeof statementRow>;
+
+export const verification = z.object({
+  ok: z.boolean(),
+  rows: z.int().exactOptional(),
+  sentence: z.string().exactOptional(),
+});
+
+const verificationView = z
+  .object({
+    running: z.object({ rows: z.int(), of: z.int() }).exactOptional(),
+    last: verification.extend({ at: time }).exactOptional(),
+  })
+  .meta({ id: "Verification" });
+
+export const ledgerRoutes = defineRoutes({
+  "GET /api/v1/ledger/rows": {
+    summary: {
+      en: "Every row of the books, oldest first",
+      fr: "Toutes les lignes des livres, la plus ancienne d'abord",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: lineOfBooks,
+    lines: true,
+  },
+  "GET /api/v1/ledger/verification": {
+    summary: {
+      en: "Whether the books add up, and the first break where they do not",
+      fr: "Si les livres tombent juste, et la première rupture sinon",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: verification,
+  },
+  "POST /api/v1/ledger/verification": {
+    summary: {
+      en: "Begin to verify the books, or join the one under way; it goes on by itself",
+      fr: "Commencer la vérification des livres, ou rejoindre celle qui court ; elle continue d'elle-même",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: verificationView,
+  },
+  "GET /api/v1/ledger/verification/progress": {
+    summary: {
+      en: "How far the verification under way is, and what came out of the last one",
+      fr: "Où en est la vérification en cours, et ce qu'a donné la dernière",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: verificationView,
+  },
+  "GET /api/v1/ledger/statements/{login}": {
+    summary: {
+      en: "One person's rows, newest first, a page at a time",
+      fr: "Les lignes d'une personne, les plus récentes d'abord, page par page",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ login: typedLogin }),
+    query: z.strictObject({ after: z.string().max(256).exactOptional(), limit: count(1000).default(100) }),
+    answer: z.object({ login: z.string(), rows: z.array(statementRow), next: z.string().exactOptional() }),
+  },
+});

@@ -1,0 +1,13 @@
+// All handlers of directories.
+import { importHandlers } from "./handlers/imports.ts";
+import { schoolYearHandlers } from "./handlers/school-year.ts";
+import { sourceHandlers } from "./handlers/sources.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { DirectoriesContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, DirectoriesContext> = {
+  ...importHandlers,
+  ...schoolYearHandlers,
+  ...sourceHandlers,
+};

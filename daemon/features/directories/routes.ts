@@ -1,0 +1,10 @@
+// All routes of directories.
+import { importRoutes } from "./routes/imports.ts";
+import { schoolYearRoutes } from "./routes/school-year.ts";
+import { sourceRoutes } from "./routes/sources.ts";
+
+export const routes = {
+  ...importRoutes,
+  ...schoolYearRoutes,
+  ...sourceRoutes,
+};

@@ -1,0 +1,22 @@
+// What the handlers of imports and directories need besides the core.
+import type { PeopleImporter } from "./import/importer.ts";
+import type { SchoolYear } from "./import/school-year.ts";
+import type { AccountImporter } from "./import/account-importer.ts";
+import type { ListPins } from "./list-pins.ts";
+import type { SourceRuns } from "./sources/runs.ts";
+import type { Core } from "../../core.ts";
+
+export interface DirectoriesService {
+  readonly importer: Pick<PeopleImporter, "preview" | "run" | "past" | "undo">;
+  readonly schoolYear: Pick<SchoolYear, "preview" | "run" | "undo">;
+  readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
+  /** PINs from imported lists that have not been hashed yet. */
+  readonly pins: Pick<ListPins, "waiting">;
+  /** Directories and lists that are read on a schedule. */
+  readonly sources: Pick<
+    SourceRuns,
+    "run" | "preview" | "try" | "keepFile" | "dueCredits" | "progress" | "problems"
+  >;
+}
+
+export type DirectoriesContext = Core & DirectoriesService;

@@ -1,0 +1,11 @@
+// What the handlers of API keys, webhooks and approvals need besides the core.
+import type { PostWebhook } from "./webhooks/client.ts";
+import type { Core } from "../../core.ts";
+
+export interface IntegrationsService {
+  readonly postWebhook: PostWebhook;
+  /** Tells why an address cannot receive webhooks, as far as is known without a DNS lookup. */
+  readonly refusesReceiver: (url: string) => "own-address" | "no-receiver" | undefined;
+}
+
+export type IntegrationsContext = Core & IntegrationsService;

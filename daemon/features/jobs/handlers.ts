@@ -1,0 +1,21 @@
+// All handlers of jobs.
+import { actHandlers } from "./handlers/acts.ts";
+import { delegationHandlers } from "./handlers/delegations.ts";
+import { jobFieldHandlers } from "./handlers/job-fields.ts";
+import { jobHandlers } from "./handlers/jobs.ts";
+import { myCloudHandlers } from "./handlers/my-clouds.ts";
+import { myHistoryHandlers } from "./handlers/my-history.ts";
+import { myJobHandlers } from "./handlers/my-jobs.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { JobsContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, JobsContext> = {
+  ...actHandlers,
+  ...delegationHandlers,
+  ...jobFieldHandlers,
+  ...jobHandlers,
+  ...myCloudHandlers,
+  ...myHistoryHandlers,
+  ...myJobHandlers,
+};

@@ -1,0 +1,61 @@
+// Jobs: the listeners that take them (IPP, LPD, raw TCP, mail), and their lists, release and deletion in the API.
+import type { JobsService } from "./service.ts";
+import type { Certificates } from "../network/certificates/certificates.ts";
+import type { Printing } from "../../printing/start.ts";
+import type { SignIn } from "../sign-in/sign-in.ts";
+import type { SignedInPeople } from "../sign-in/signed-in-people.ts";
+import type { Queue } from "../../domain/printing.ts";
+import type { ListenAddresses } from "../../listen-addresses.ts";
+import type { Addresses } from "../../runtime/addresses.ts";
+import type { StartupCore } from "../../core.ts";
+import { jobListeners } from "./listeners/ipp-listeners.ts";
+import { uploadsTo } from "./listeners/uploads.ts";
+import { Clouds } from "./clouds/clouds.ts";
+import { receiveMail } from "./listeners/mail-listener.ts";
+
+export { handlers } from "./handlers.ts";
+export type { JobsService } from "./service.ts";
+
+interface JobsNeeds extends Pick<JobsService, "addresses" | "printers" | "visits" | "scans"> {
+  readonly certificates: Certificates;
+  readonly printing: Printing;
+  readonly signIn: SignIn;
+  readonly present: SignedInPeople;
+  readonly identify: (queue: Queue) => void;
+  readonly listen: ListenAddresses;
+  /** The IPP listeners enter their addresses here. */
+  readonly listening: Addresses;
+}
+
+export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsService> {
+  const { accounting, secrets, http, config, log } = core;
+  const { certificates, addresses, printers, visits, scans, printing, listen, listening } = needs;
+  const { tls } = certificates;
+  const listeners = await jobListeners({ ...core, ...needs });
+  await listeners.open("ipp", listen.ipp, listening);
+  if (listen.ipps && tls) await listeners.open("ipps", listen.ipps, listening, tls);
+  await listeners.openOld();
+  const service: JobsService = {
+    certificates,
+    addresses,
+    printers,
+    visits,
+    scans,
+    release: (request) => printing.releases.releaseOnce(request),
+    stops: printing.stops,
+    away: printing.away,
+    locks: printing.locks,
+    pictures: printing.spool.pictures,
+    deletions: printing.deletions,
+    upload: uploadsTo(printing),
+    clouds: new Clouds({
+      accounting,
+      secrets,
+      http,
+      log: log.child("clouds"),
+      addressOf: (kind) => config.clouds[kind],
+    }),
+  };
+  if (core.role !== "observer") await receiveMail({ ...core, ...service }, tls);
+  return service;
+}

@@ -1,0 +1,30 @@
+// Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by SMTP.
+import { resolve } from "node:dns/promises";
+import type { JobsContext } from "../service.ts";
+import type { StartupCore } from "../../../core.ts";
+import type { Tls } from "../../../runtime/tls.ts";
+import { fetchMailToPrint, printMail } from "../mail-print.ts";
+import { startSmtpListener } from "../../../runtime/mail/received/smtp-listener.ts";
+import { faxGateway } from "../../scans/internet-faxes.ts";
+
+const resolveName = (name: string, type: string): Promise<string[]> =>
+  resolve(name, type) as Promise<string[]>;
+
+export async function receiveMail(
+  context: JobsContext & Pick<StartupCore, "shutdown">,
+  tls: Tls | undefined,
+): Promise<void> {
+  const { config, log, shutdown } = context;
+  shutdown.add("mail to print", fetchMailToPrint(context, resolveName).stop);
+  const { listen } = config.mailToPrint;
+  if (!listen) return;
+  const listener = await startSmtpListener(listen, {
+    address: () => config.mailToPrint.address,
+    take: (raw, origin) => printMail(context, raw, origin, resolveName),
+    faxes: faxGateway(context),
+    tls,
+    onlyEncrypted: () => config.mailToPrint.onlyEncrypted,
+    log: log.child("smtp"),
+  });
+  shutdown.add("smtp", () => listener.close());
+}

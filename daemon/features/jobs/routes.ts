@@ -1,0 +1,18 @@
+// All routes of jobs.
+import { actRoutes } from "./routes/acts.ts";
+import { delegationRoutes } from "./routes/delegations.ts";
+import { jobFieldRoutes } from "./routes/job-fields.ts";
+import { jobRoutes } from "./routes/jobs.ts";
+import { myCloudRoutes } from "./routes/my-clouds.ts";
+import { myHistoryRoutes } from "./routes/my-history.ts";
+import { myJobRoutes } from "./routes/my-jobs.ts";
+
+export const routes = {
+  ...actRoutes,
+  ...delegationRoutes,
+  ...jobFieldRoutes,
+  ...jobRoutes,
+  ...myCloudRoutes,
+  ...myHistoryRoutes,
+  ...myJobRoutes,
+};

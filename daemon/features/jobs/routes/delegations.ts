@@ -1,0 +1,127 @@
+// Delegations: who may release the waiting documents of whom, and until when.
+import { z } from "zod";
+import { myJobView } from "./my-jobs.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const delegationView = z.object({
+  login: z.string(),
+  name: z.string(),
+  /** Its end, ms since 1970. */
+  until: time,
+});
+const delegationsView = z
+  .object({
+    /** People who may release this person's documents. */
+    given: z.array(delegationView),
+    /** People whose documents this person may release. */
+    received: z.array(delegationView),
+  })
+  .meta({ id: "Delegations" });
+export type DelegationsView = z.output<typeof delegationsView>;
+
+const params = z.object({ login: typedLogin });
+const to = z.object({ to: typedLogin });
+/** Last day, by the clock of the place. */
+const body = z.strictObject({ until: z.iso.date() });
+
+export const delegationRoutes = defineRoutes({
+  "GET /api/v1/users/{login}/delegations": {
+    summary: {
+      en: "Who may release a person's documents, and whose they may release",
+      fr: "Qui peut libérer les documents d'une personne, et ceux de qui elle peut libérer",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: delegationsView,
+  },
+  "PUT /api/v1/users/{login}/delegations/{to}": {
+    summary: {
+      en: "Let somebody release a person's documents, up to and with a day. The owner pays",
+      fr: "Laisser quelqu'un libérer les documents d'une personne, jusqu'à un jour compris. Le propriétaire paie",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: params.extend(to.shape),
+    body,
+    answer: delegationsView,
+  },
+  "DELETE /api/v1/users/{login}/delegations/{to}": {
+    summary: {
+      en: "Let somebody release a person's documents no more",
+      fr: "Ne plus laisser quelqu'un libérer les documents d'une personne",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: params.extend(to.shape),
+    answer: done,
+  },
+  "GET /api/v1/me/delegations": {
+    summary: {
+      en: "Who may release my documents, and whose I may release",
+      fr: "Qui peut libérer mes documents, et ceux de qui je peux libérer",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: delegationsView,
+  },
+  "PUT /api/v1/me/delegations/{to}": {
+    summary: {
+      en: "Let somebody release my documents, up to and with a day. I pay for them",
+      fr: "Laisser quelqu'un libérer mes documents, jusqu'à un jour compris. Je les paie",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: to,
+    body,
+    answer: delegationsView,
+  },
+  "DELETE /api/v1/me/delegations/{to}": {
+    summary: {
+      en: "Let somebody release my documents no more",
+      fr: "Ne plus laisser quelqu'un libérer mes documents",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: to,
+    answer: done,
+  },
+  "GET /api/v1/me/shared-jobs": {
+    summary: {
+      en: "Waiting jobs of others that I may release, newest first",
+      fr: "Les impressions en attente d'autres personnes que je peux libérer, la plus récente d'abord",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ jobs: z.array(myJobView.extend({ owner: z.string() })) }),
+  },
+});

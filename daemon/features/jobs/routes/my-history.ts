@@ -1,0 +1,93 @@
+// A user's history: job by job, row by row, and in sums.
+import { z } from "zod";
+import type { JobId, RowId } from "../../../domain/ids.ts";
+import { statementRow } from "../../credit/routes/ledger.ts";
+import { jobView } from "./jobs.ts";
+import { priceLine } from "../../../http/schemas/price-line.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { count, moneyOut, text, time, yes } from "../../../http/schemas/shapes.ts";
+
+export const explained = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };
+
+/** `receipt`: the id of the charge, where there is one. `refundablePages`: pages for which a refund can be asked. */
+const myEndedJob = jobView
+  .extend({ ...explained, receipt: z.string().exactOptional(), refundablePages: z.int().exactOptional() })
+  .meta({ id: "MyEndedJob" });
+export type MyEndedJobView = z.output<typeof myEndedJob>;
+
+const myStatementRow = statementRow.extend({ lines: z.array(priceLine) }).meta({ id: "MyStatementRow" });
+export type MyStatementRow = z.output<typeof myStatementRow>;
+
+const shareOf = z.object({ impressions: z.int(), percent: z.int() });
+
+export const myHistoryRoutes = defineRoutes({
+  "GET /api/v1/me/history": {
+    summary: {
+      en: "My jobs that ended, newest first. `before`: the last one I have seen",
+      fr: "Mes impressions terminées, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      search: text.exactOptional(),
+      printed: yes.exactOptional(),
+      before: z
+        .uuid()
+        .transform((id) => id as JobId)
+        .exactOptional(),
+      limit: count(200).default(50),
+    }),
+    answer: z.object({ jobs: z.array(myEndedJob), total: z.int() }),
+  },
+  "GET /api/v1/me/statement": {
+    summary: {
+      en: "My account, row by row, newest first. `before`: the last one I have seen",
+      fr: "Mon compte, ligne par ligne, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      before: z
+        .string()
+        .max(256)
+        .transform((id) => id as RowId)
+        .exactOptional(),
+      limit: count(200).default(50),
+    }),
+    answer: z.object({ rows: z.array(myStatementRow) }),
+  },
+  "GET /api/v1/me/use": {
+    summary: {
+      en: "What I printed: this month, in the last 30 days, or in the last year",
+      fr: "Ce que j'ai imprimé : ce mois-ci, en 30 jours, ou en un an",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ period: z.enum(["month", "days", "year"]).default("days") }),
+    answer: z.object({
+      since: time,
+      jobs: z.int(),
+      mono: z.int(),
+      color: z.int(),
+      /** Whole percents that sum to 100. */
+      services: z.object({ copy: shareOf, print: shareOf, scan: shareOf, fax: shareOf }),
+      sheets: z.int(),
+      /** Sheets that printing on both sides spared. */
+      spared: z.int(),
+      charged: moneyOut,
+      paper: z.object({ trees: z.number(), sheetsPerTree: z.int(), source: z.string() }),
+    }),
+  },
+});

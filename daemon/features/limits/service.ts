@@ -1,0 +1,9 @@
+// What the handlers of quotas, rights and rules need besides the core.
+import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Core } from "../../core.ts";
+
+export interface LimitsService {
+  readonly cluster: Cluster;
+}
+
+export type LimitsContext = Core & LimitsService;

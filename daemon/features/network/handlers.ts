@@ -1,0 +1,11 @@
+// All handlers of network.
+import { certificateHandlers } from "./handlers/certificate.ts";
+import { networkHandlers } from "./handlers/network.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { NetworkContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, NetworkContext> = {
+  ...certificateHandlers,
+  ...networkHandlers,
+};

@@ -1,0 +1,8 @@
+// All routes of network.
+import { certificateRoutes } from "./routes/certificate.ts";
+import { networkRoutes } from "./routes/network.ts";
+
+export const routes = {
+  ...certificateRoutes,
+  ...networkRoutes,
+};

@@ -1,0 +1,10 @@
+// All routes of notifications.
+import { mailRoutes } from "./routes/mail.ts";
+import { myMessageRoutes } from "./routes/my-messages.ts";
+import { pushRoutes } from "./routes/push.ts";
+
+export const routes = {
+  ...mailRoutes,
+  ...myMessageRoutes,
+  ...pushRoutes,
+};

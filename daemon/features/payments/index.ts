@@ -1,0 +1,28 @@
+// Payments on the web: contracts with providers, their notifications, and their statements.
+import type { PaymentsService } from "./service.ts";
+import type { OpenLedger } from "../../books/ledger-reader.ts";
+import type { StartupCore } from "../../core.ts";
+import { OnlinePayments } from "./online-payments.ts";
+import { paymentsThrough, servePayments } from "./remote-payments.ts";
+import type { Engine } from "../../boxes/engine.ts";
+
+export { handlers } from "./handlers.ts";
+export type { PaymentsService } from "./service.ts";
+export { addPayments, bringsPayment } from "./handlers/payments.ts";
+
+interface PaymentsNeeds extends Pick<PaymentsService, "certificates" | "addresses"> {
+  readonly ledger: OpenLedger;
+  /** undefined if this box works alone. */
+  readonly clustered: Engine["clustered"];
+}
+
+export function start(
+  core: StartupCore,
+  { ledger, clustered, certificates, addresses }: PaymentsNeeds,
+): PaymentsService {
+  const payments = new OnlinePayments({ ...core, books: ledger.books, log: core.log.child("sign-in") });
+  if (clustered?.voter) servePayments(clustered.peers, payments);
+  const task = payments.start(clustered ? paymentsThrough(clustered) : async () => undefined);
+  core.shutdown.add("payments", () => task.stop());
+  return { payments, certificates, addresses };
+}

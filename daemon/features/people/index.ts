@@ -1,0 +1,41 @@
+// People: users, their cards, groups, departments, guests and visits.
+import type { PeopleService } from "./service.ts";
+import type { SignInService } from "../sign-in/service.ts";
+import { CardReading } from "./card-reading.ts";
+import { CardClaims } from "./card-claims.ts";
+import { Visits } from "./visits.ts";
+import { CardBinding } from "./card-binding.ts";
+import type { StartupCore } from "../../core.ts";
+import { closeEndedUsers } from "./closing.ts";
+import { Registration } from "./registration.ts";
+
+export { handlers } from "./handlers.ts";
+export type { PeopleService } from "./service.ts";
+
+interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {
+  readonly signIn: SignInService;
+}
+
+export interface StartedPeople extends PeopleService {
+  readonly cardReading: CardReading;
+  readonly cardClaims: CardClaims;
+  readonly visits: Visits;
+  /** Lets a user bind an unknown card at a terminal. */
+  readonly binding: CardBinding;
+}
+
+export function start(core: StartupCore, { signIn, printers, documentFormats }: PeopleNeeds): StartedPeople {
+  const { accounting, secrets, clock, log, shutdown } = core;
+  shutdown.add("ended accounts", closeEndedUsers(core).stop);
+  const cardClaims = new CardClaims(clock, log.child("people"));
+  return {
+    ...signIn,
+    printers,
+    documentFormats,
+    cardClaims,
+    cardReading: new CardReading(clock),
+    binding: new CardBinding({ accounting, secrets, clock, claims: cardClaims }),
+    registration: new Registration(core),
+    visits: new Visits(core),
+  };
+}

@@ -1,0 +1,18 @@
+// All routes of people.
+import { guestRoutes } from "./routes/guests.ts";
+import { myRoutes } from "./routes/me.ts";
+import { myCardRoutes } from "./routes/my-cards.ts";
+import { registrationRoutes } from "./routes/registration.ts";
+import { unitRoutes } from "./routes/units.ts";
+import { userRoutes } from "./routes/users.ts";
+import { visitRoutes } from "./routes/visits.ts";
+
+export const routes = {
+  ...guestRoutes,
+  ...myRoutes,
+  ...myCardRoutes,
+  ...registrationRoutes,
+  ...unitRoutes,
+  ...userRoutes,
+  ...visitRoutes,
+};

@@ -1,0 +1,172 @@
+// Acts of a user in a browser: signs in, sees credit and jobs, prints them, deletes them.
+import { z } from "zod";
+import { creditParts } from "../../credit/routes/grants.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { digits, done, email, moneyOut, time } from "../../../http/schemas/shapes.ts";
+
+const password = z.string().min(8).max(256);
+
+const browserView = z
+  .object({
+    id: z.string(),
+    createdAt: time,
+    seenAt: time,
+    address: z.string(),
+    agent: z.string(),
+    current: z.boolean(),
+  })
+  .meta({ id: "Browser" });
+
+export const meView = z
+  .object({
+    login: z.string(),
+    name: z.string(),
+    department: z.string().exactOptional(),
+    email: z.string().exactOptional(),
+    limited: z.boolean(),
+    release: z.enum(["default", "manual", "automatic"]),
+    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
+    titlesHidden: z.boolean(),
+    moreTime: z.boolean(),
+    language: z.string().exactOptional(),
+    cards: z.int(),
+    code: z.boolean(),
+    pin: z.boolean(),
+    /** The largest document I may send. */
+    documentBytes: z.int(),
+    /** Formats that this box can print, as media types. */
+    documentFormats: z.array(z.string()),
+    balance: moneyOut,
+    reserved: moneyOut,
+    spendable: moneyOut,
+    ...creditParts,
+  })
+  .meta({ id: "Me" });
+export type MeView = z.output<typeof meView>;
+
+export const myPrinterView = z
+  .object({
+    name: z.string(),
+    /** Name that people read, where the printer has one. */
+    title: z.string().exactOptional(),
+    makeModel: z.string().exactOptional(),
+    color: z.boolean().exactOptional(),
+    duplex: z.boolean().exactOptional(),
+    state: z.string(),
+    reasons: z.array(z.string()),
+    mono: moneyOut.exactOptional(),
+    colorPrice: moneyOut.exactOptional(),
+    /** Beside that, for each sheet of paper. */
+    sheet: moneyOut.exactOptional(),
+    queues: z.array(z.string()),
+  })
+  .meta({ id: "MyPrinter" });
+export type MyPrinterView = z.output<typeof myPrinterView>;
+
+export const myRoutes = defineRoutes({
+  "GET /api/v1/me": {
+    summary: { en: "My account", fr: "Mon compte" },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: meView,
+  },
+  "PATCH /api/v1/me": {
+    summary: { en: "Change what is mine to change", fr: "Changer ce qui m'appartient de changer" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      release: z.enum(["default", "manual", "automatic"]).exactOptional(),
+      titlesHidden: z.boolean().exactOptional(),
+      moreTime: z.boolean().exactOptional(),
+      language: z.enum(["fr", "en"]).exactOptional(),
+      email: email.exactOptional(),
+    }),
+    answer: meView,
+  },
+  "PUT /api/v1/me/password": {
+    summary: {
+      en: "Change my password; every other browser is signed out",
+      fr: "Changer mon mot de passe ; tout autre navigateur est déconnecté",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ before: z.string().min(1).max(256), password }),
+    answer: done,
+  },
+  "POST /api/v1/me/code": {
+    summary: {
+      en: "A new code to type instead of a card, drawn by the box and told this once; the one before ends",
+      fr: "Un nouveau code à taper à la place d'une carte, tiré par le boîtier et dit cette seule fois ; l'ancien prend fin",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ code: z.string() }),
+  },
+  "PUT /api/v1/me/pin": {
+    summary: {
+      en: "Set the PIN that is asked for after my card or code",
+      fr: "Choisir le PIN demandé après ma carte ou mon code",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ pin: digits }),
+    answer: meView,
+  },
+  "GET /api/v1/me/browsers": {
+    summary: { en: "Where I am signed in", fr: "Où je suis connecté" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ browsers: z.array(browserView) }),
+  },
+  "DELETE /api/v1/me/browsers/{browser}": {
+    summary: { en: "Sign out a browser of mine", fr: "Déconnecter un navigateur à moi" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ browser: z.string().min(8).max(128) }),
+    answer: done,
+  },
+  "GET /api/v1/me/printers": {
+    summary: {
+      en: "Printers my jobs can come out of",
+      fr: "Les imprimantes d'où mes impressions peuvent sortir",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      printers: z.array(myPrinterView),
+      queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),
+    }),
+  },
+});

@@ -1,0 +1,22 @@
+// What the handlers of people need besides the core.
+import type { SignInService } from "../sign-in/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { CardReading } from "./card-reading.ts";
+import type { CardClaims } from "./card-claims.ts";
+import type { Registration } from "./registration.ts";
+import type { Visits } from "./visits.ts";
+import type { Core } from "../../core.ts";
+
+export interface PeopleService extends SignInService, Pick<PrintersService, "printers"> {
+  /** Lets a user bind a card by showing it to a reader. */
+  readonly cardReading: Pick<CardReading, "begin" | "of" | "end">;
+  /** Recent attempts to bind a card that belongs to another user. */
+  readonly cardClaims: Pick<CardClaims, "heard" | "recent">;
+  readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
+  /** Printing without an account. */
+  readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
+  /** The formats that the box accepts, as media types. */
+  readonly documentFormats: readonly string[];
+}
+
+export type PeopleContext = Core & PeopleService;

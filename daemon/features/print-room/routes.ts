@@ -1,0 +1,177 @@
+// Orders of the print room: placed and accepted by people, quoted and printed by operators.
+import { z } from "zod";
+import type { OrderId } from "../../domain/ids.ts";
+import { orderStates } from "../../domain/order.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { amount, jobRef, moneyOut, text, time, version } from "../../http/schemas/shapes.ts";
+
+const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
+const optionView = z.object({ name: z.string(), price: moneyOut });
+const room = { open: z.boolean(), papers: z.array(option).max(40), bindings: z.array(option).max(40) };
+const roomView = z
+  .object({ open: z.boolean(), papers: z.array(optionView), bindings: z.array(optionView), version })
+  .meta({ id: "PrintRoom" });
+
+const wish = {
+  copies: z.int().min(1).max(9_999),
+  /** One of the print room's papers; absent: as the document is. */
+  paper: text.exactOptional(),
+  binding: text.exactOptional(),
+  /** Day on which it is needed. */
+  due: z.iso.date().exactOptional(),
+  note: z.string().trim().max(1_000).exactOptional(),
+};
+
+const myOrderView = z
+  .object({
+    id: z.string(),
+    job: z.string(),
+    title: z.string(),
+    ...wish,
+    state: z.enum(orderStates),
+    /** The quote, which is what it costs in the end. */
+    price: moneyOut.exactOptional(),
+    /** Words of the print room. */
+    answer: z.string().exactOptional(),
+    at: time,
+    changedAt: time,
+  })
+  .meta({ id: "MyOrder" });
+export type MyOrderView = z.output<typeof myOrderView>;
+
+const orderView = myOrderView
+  .extend({
+    login: z.string(),
+    name: z.string(),
+    /** Price by the lists, at the cheapest printer; absent: the document cannot be priced. */
+    estimate: moneyOut.exactOptional(),
+    /** Sides of all copies. */
+    impressions: z.int().exactOptional(),
+    /** Printers that can print it now. */
+    printers: z.array(z.string()),
+  })
+  .meta({ id: "Order" });
+export type OrderView = z.output<typeof orderView>;
+
+const params = z.object({ order: z.uuid().transform((value) => value as OrderId) });
+
+export const routes = defineRoutes({
+  "GET /api/v1/print-room": {
+    summary: {
+      en: "What the print room offers, and whether it takes orders",
+      fr: "Ce que propose la reprographie, et si elle prend des commandes",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: roomView,
+  },
+  "PUT /api/v1/print-room": {
+    summary: {
+      en: "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
+      fr: "Fixer ce que propose la reprographie : papiers à la feuille, reliures à l'exemplaire",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ ...room, version: version.exactOptional() }),
+    answer: roomView,
+  },
+  "GET /api/v1/orders": {
+    summary: {
+      en: "Orders of the print room: open ones first, then those that ended lately",
+      fr: "Commandes de la reprographie : d'abord celles en cours, puis les récentes",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ orders: z.array(orderView) }),
+  },
+  "PUT /api/v1/orders/{order}/quote": {
+    summary: {
+      en: "Quote an order, or without a price refuse it. The person reads `answer`",
+      fr: "Donner le prix d'une commande, ou sans prix la refuser. La personne lit `answer`",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      price: amount.exactOptional(),
+      answer: z.string().trim().max(500).exactOptional(),
+    }),
+    answer: myOrderView,
+  },
+  "PUT /api/v1/orders/{order}/state": {
+    summary: {
+      en: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
+      fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme retirée",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ state: z.enum(["printed", "collected"]) }),
+    answer: myOrderView,
+  },
+  "GET /api/v1/me/orders": {
+    summary: {
+      en: "My orders, newest first, and what the print room offers",
+      fr: "Mes commandes, les plus récentes d'abord, et ce que propose la reprographie",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      orders: z.array(myOrderView),
+      room: z.object({ open: z.boolean(), papers: z.array(text), bindings: z.array(text) }),
+    }),
+  },
+  "POST /api/v1/me/orders": {
+    summary: {
+      en: "Have a waiting document of mine printed by the print room, which answers with a quote",
+      fr: "Faire imprimer un de mes documents en attente par la reprographie, qui répond par un prix",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ job: jobRef, ...wish }),
+    answer: myOrderView,
+  },
+  "PUT /api/v1/me/orders/{order}": {
+    summary: {
+      en: "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
+      fr: "Accepter le prix affiché, qui est mis de côté, ou sans prix annuler la commande",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ price: amount.exactOptional() }),
+    answer: myOrderView,
+  },
+});

@@ -1,0 +1,16 @@
+// All routes of printers.
+import { discoveryRoutes } from "./routes/discovery.ts";
+import { driverRoutes } from "./routes/drivers.ts";
+import { myAddressRoutes } from "./routes/my-addresses.ts";
+import { priceRoutes } from "./routes/prices.ts";
+import { printerRoutes } from "./routes/printers.ts";
+import { queueRoutes } from "./routes/queues.ts";
+
+export const routes = {
+  ...discoveryRoutes,
+  ...driverRoutes,
+  ...myAddressRoutes,
+  ...priceRoutes,
+  ...printerRoutes,
+  ...queueRoutes,
+};

@@ -1,0 +1,298 @@
+// Printers, queues, prices and terminals as the operator sets them up.
+import { z } from "zod";
+import { codeMakes } from "../../../domain/accounting-code.ts";
+import { paperStates } from "../../../domain/paper-level.ts";
+import { hours } from "../../limits/routes/limits.ts";
+import { loadedTray, optionName } from "./print-options.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { done, moneyOut, priceName, printerName, time, version } from "../../../http/schemas/shapes.ts";
+
+/** Toner, ink, a drum, a waste box, as the printer tells of it. `level`: percent; absent where it does not say. `some`: not empty. */
+const supply = z.object({
+  name: z.string(),
+  level: z.int().min(0).max(100).exactOptional(),
+  some: z.literal(true).exactOptional(),
+  low: z.literal(true).exactOptional(),
+  waste: z.literal(true).exactOptional(),
+  colors: z.array(z.string()),
+});
+export type SupplyView = z.output<typeof supply>;
+
+/** Paper in a tray, as the printer reports it. */
+const paperLevel = z.object({
+  name: z.string(),
+  state: z
+    .enum(paperStates)
+    .meta(
+      note(
+        "some: not empty; other: the tray has no level to report",
+        "some : pas vide ; other : le bac ne mesure pas de niveau",
+      ),
+    ),
+  level: z.int().min(0).max(100).exactOptional().meta(note("percent", "pour cent")),
+  sheets: z.int().exactOptional(),
+});
+
+const authentication = z.enum(["sha256", "sha1", "md5"]);
+
+/** The name that people read; empty: the one of addresses. */
+export const title = z.string().meta(note("name for people", "nom affiché"));
+export const titleIn = z
+  .string()
+  .trim()
+  .max(64)
+  .exactOptional()
+  .meta(note("name for people; empty: the one of its address", "nom affiché ; vide : celui de son adresse"));
+
+export const printerView = z
+  .object({
+    name: z.string(),
+    uri: z.string(),
+    price: z.string(),
+    title: title.exactOptional(),
+    comment: z.string().exactOptional(),
+    /** Site of the printer. */
+    site: z.string().exactOptional(),
+    /** Times at which it prints. Absent: always. */
+    hours: z.array(hours).exactOptional(),
+    /** Prints confidential documents. */
+    cleared: z.literal(true).exactOptional(),
+    /** Groups of printers that it is in. */
+    groups: z.array(z.string()).exactOptional(),
+    /** A card prints nothing at its terminals without its owner's PIN or password. */
+    pinNeeded: z.literal(true).exactOptional(),
+    /** Its jobs carry an accounting code: its own, or with `payers` that of the person who pays. */
+    accounting: z
+      .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
+      .exactOptional(),
+    version,
+    makeModel: z.string().exactOptional(),
+    formats: z.array(z.string()).exactOptional(),
+    color: z.boolean().exactOptional(),
+    duplex: z.boolean().exactOptional(),
+    askedAt: time.exactOptional(),
+    /** Staples or punches. */
+    finishes: z.literal(true).exactOptional(),
+    /** Its trays, paper types, bins, finishes and other options, as IPP's keywords. */
+    options: z.partialRecord(optionName, z.array(z.string())).exactOptional(),
+    /** Paper that it reports in its trays. */
+    loaded: z.array(loadedTray).exactOptional(),
+    /** A print server, which never knows what came out. */
+    passesOn: z.literal(true).exactOptional(),
+    /** Its own user for SNMP version 3. */
+    snmp: z
+      .object({
+        user: z.string(),
+        authentication: authentication.exactOptional(),
+        encrypts: z.literal(true).exactOptional(),
+      })
+      .exactOptional(),
+    evidence: z
+      .object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time })
+      .exactOptional(),
+    /** Its calibration did not see a second copy come out: the box makes all copies. */
+    singleCopies: z.literal(true).exactOptional(),
+    /** Calibrated, it told of no page: what is sent is charged. */
+    countsNothing: z.literal(true).exactOptional(),
+    state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),
+    reasons: z.array(z.string()),
+    supplies: z.array(supply),
+    /** Absent where it reports no trays. */
+    paperLevels: z.array(paperLevel).exactOptional(),
+  })
+  .meta({ id: "Printer" });
+export type PrinterView = z.output<typeof printerView>;
+
+const snmpPassword = z.union([z.literal(""), z.string().min(8).max(64)]).default("");
+
+const printer = z.object({ printer: printerName });
+/** Measurements and SNMP user, sealed, to be sent back when the printer is set up again. */
+const removed = done.extend({ kept: z.string() });
+
+export const printerRoutes = defineRoutes({
+  "GET /api/v1/printers": {
+    summary: { en: "Every printer, and how it is", fr: "Toutes les imprimantes, et comment elles vont" },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ printers: z.array(printerView) }),
+  },
+  "GET /api/v1/printers/{printer}": {
+    summary: { en: "One printer", fr: "Une imprimante" },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: printerView,
+  },
+  "PUT /api/v1/printers/{printer}": {
+    summary: {
+      en: "Add or change a printer, and ask it what it can do",
+      fr: "Ajouter ou modifier une imprimante, et lui demander ce qu'elle sait faire",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    body: z.strictObject({
+      uri: z.string().trim().min(1).max(1000),
+      price: priceName.exactOptional(),
+      title: titleIn,
+      comment: z.string().trim().max(200).exactOptional(),
+      site: z
+        .string()
+        .trim()
+        .max(200)
+        .exactOptional()
+        .meta(note("site where it stands; empty: none", "site où elle se trouve ; vide : aucun")),
+      hours: z
+        .array(hours)
+        .max(20)
+        .exactOptional()
+        .meta(
+          note("times at which it prints; empty: always", "heures auxquelles elle imprime ; vide : toujours"),
+        ),
+      cleared: z
+        .boolean()
+        .exactOptional()
+        .meta(note("it prints confidential documents", "elle imprime les documents confidentiels")),
+      groups: z
+        .array(z.string().trim().min(1).max(64))
+        .max(20)
+        .exactOptional()
+        .meta(
+          note(
+            "groups of printers that it is in, to which access rights apply",
+            "ses groupes d'imprimantes, auxquels les droits s'appliquent",
+          ),
+        ),
+      pinNeeded: z
+        .boolean()
+        .exactOptional()
+        .meta(
+          note(
+            "a card prints nothing here without its owner's PIN or password",
+            "une carte n'y imprime rien sans le PIN ou le mot de passe de son propriétaire",
+          ),
+        ),
+      accounting: z
+        .strictObject({
+          make: z.enum([...codeMakes, "none"]),
+          payers: z.boolean().exactOptional(),
+          code: z.string().trim().max(32).exactOptional(),
+          account: z
+            .string()
+            .trim()
+            .regex(/^[\w .@-]{0,32}$/)
+            .exactOptional(),
+        })
+        .exactOptional()
+        .meta(
+          note(
+            "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code",
+            "code qu'elle exige avec chaque impression ; avec `payers`, celles des personnes portent leur code de copieur. Aucune réponse ne donne un code",
+          ),
+        ),
+      snmp: z
+        .strictObject({
+          user: z.string().trim().max(32),
+          authentication: authentication.default("sha256"),
+          password: snmpPassword,
+          encryption: snmpPassword,
+        })
+        .exactOptional()
+        .meta(
+          note(
+            "as whom it is read by SNMP version 3; without a user as the settings say. No answer tells the passwords",
+            "sous quel nom elle est lue par SNMP version 3 ; sans utilisateur, comme le disent les réglages. Aucune réponse ne dit les mots de passe",
+          ),
+        ),
+      kept: z.string().max(10_000).exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: z.object({ printer: printerView, reached: z.boolean(), sentence: z.string().exactOptional() }),
+  },
+  "GET /api/v1/printers/{printer}/unexplained": {
+    summary: {
+      en: "Pages of the last week that came out of a printer and that no job explains, by day; `counted`: whether the printer tells its count",
+      fr: "Les pages de la dernière semaine sorties d'une imprimante et qu'aucune impression n'explique, par jour ; counted : si elle donne son compteur",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: z.object({
+      counted: z.boolean(),
+      /** Newest first; days without any are left out. `amount`: what they would have cost at least. */
+      days: z.array(z.object({ day: z.string(), pages: z.int(), amount: moneyOut })),
+    }),
+  },
+  "GET /api/v1/printers/{printer}/ways-in": {
+    summary: {
+      en: "Ports at which a printer takes documents beside the one this box uses: whoever reaches them prints past it",
+      fr: "Les ports où une imprimante prend des documents, à part celui de ce boîtier : qui les atteint imprime sans passer par lui",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: z.object({ open: z.array(z.object({ port: z.int(), protocol: z.enum(["IPP", "LPD", "RAW"]) })) }),
+  },
+  "DELETE /api/v1/printers/{printer}": {
+    summary: {
+      en: "Remove a printer no queue uses",
+      fr: "Retirer une imprimante dont aucune file ne se sert",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: removed,
+  },
+  "POST /api/v1/printers/{printer}/test-page": {
+    summary: {
+      en: "Print one page, charged to nobody; answers when it came out",
+      fr: "Imprimer une page, débitée à personne ; répond quand elle est sortie",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: done,
+  },
+  "POST /api/v1/printers/{printer}/calibration": {
+    summary: {
+      en: "Print the calibration pages and learn how the printer counts",
+      fr: "Imprimer les pages d'étalonnage et apprendre comment l'imprimante compte",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    answer: printerView,
+  },
+});

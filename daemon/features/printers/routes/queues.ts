@@ -1,0 +1,217 @@
+// Routes of queues: the addresses that users print to.
+import { z } from "zod";
+import { queueDriver, queueDriverIn } from "./drivers.ts";
+import { isOneSite } from "./networks.ts";
+import { queueDefaults } from "./print-options.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { done, printerName, queueName, version, yes } from "../../../http/schemas/shapes.ts";
+import { title, titleIn } from "./printers.ts";
+
+const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).refine(isOneSite);
+
+const release = z
+  .enum(["manual", "automatic"])
+  .meta(
+    note(
+      "what a card does for users who leave it to the queue: list their documents, or print them",
+      "effet d'une carte pour qui laisse la file décider : afficher ses documents, ou les imprimer",
+    ),
+  );
+
+export const queueView = z
+  .object({
+    name: z.string(),
+    mode: z.enum(["direct", "pull", "tracked"]),
+    printers: z.array(z.string()),
+    title: title.exactOptional(),
+    trustedComputers: z
+      .array(z.string())
+      .meta(
+        note(
+          "addresses and networks whose user names are trusted",
+          "adresses et réseaux dont les noms d'utilisateur sont fiables",
+        ),
+      ),
+    release,
+    least: z.enum(["none", "named", "bound", "proven"]),
+    tell: z.enum(["auto", "held", "completed"]),
+    closed: z
+      .boolean()
+      .meta(note("takes nothing until it is opened again", "ne prend rien jusqu'à sa réouverture")),
+    paused: z
+      .boolean()
+      .meta(
+        note(
+          "nothing of it, or nothing that came lately, is printed until it goes on",
+          "rien de ce qu'elle a, ou rien de ce qui vient d'arriver, n'est imprimé avant la reprise",
+        ),
+      ),
+    driver: queueDriver.exactOptional(),
+    raw: z.boolean().exactOptional(),
+    default: z.boolean(),
+    defaults: queueDefaults.meta(
+      note("options that its jobs start from", "options par défaut de ses impressions"),
+    ),
+    uri: z.string(),
+    version,
+  })
+  .meta({ id: "Queue" });
+export type QueueView = z.output<typeof queueView>;
+
+const queue = z.object({ queue: queueName });
+
+const dnsName = z
+  .string()
+  .trim()
+  .toLowerCase()
+  .max(200)
+  .regex(/^(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/);
+
+export const queueRoutes = defineRoutes({
+  "GET /api/v1/queues": {
+    summary: { en: "Every queue, with its address", fr: "Toutes les files, avec leur adresse" },
+    subject: "queues",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ queues: z.array(queueView) }),
+  },
+  "PUT /api/v1/queues/{queue}": {
+    summary: {
+      en: "Add or change a queue. What is optional stays as it is where it is not given; a new queue has named and auto",
+      fr: "Ajouter ou modifier une file. `least` et `tell` restent ce qu'ils sont s'ils ne sont pas donnés ; une nouvelle file a named et auto",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: queue,
+    body: z.strictObject({
+      mode: z.enum(["direct", "pull", "tracked"]),
+      printers: z
+        .array(printerName)
+        .min(1)
+        .max(64)
+        .meta(
+          note(
+            "several make a direct or tracked queue a pool",
+            "plusieurs font d'une file directe ou enregistrée un pool d'imprimantes",
+          ),
+        ),
+      title: titleIn,
+      trustedComputers: z
+        .array(trustedComputer)
+        .max(64)
+        .exactOptional()
+        .meta(
+          note(
+            "computers that sign people in: the user name they give is trusted as a sign-in",
+            "ordinateurs où l'on se connecte : le nom d'utilisateur qu'ils donnent vaut une connexion",
+          ),
+        ),
+      least: z.enum(["none", "named", "bound", "proven"]).exactOptional(),
+      tell: z.enum(["auto", "held", "completed"]).exactOptional(),
+      release: release.exactOptional(),
+      closed: z.boolean().exactOptional(),
+      paused: z.boolean().exactOptional(),
+      defaults: queueDefaults
+        .exactOptional()
+        .meta(
+          note(
+            "all options that its jobs start from; empty: none",
+            "toutes les options par défaut de ses impressions ; vide : aucune",
+          ),
+        ),
+      driver: queueDriverIn
+        .exactOptional()
+        .meta(
+          note(
+            "the files of this driver pass to its printers unconverted; false: all are converted",
+            "les fichiers de ce pilote passent sans conversion à ses imprimantes ; false : tous sont convertis",
+          ),
+        ),
+      raw: z
+        .boolean()
+        .exactOptional()
+        .meta(
+          note(
+            "documents pass byte for byte, also those that cannot be counted",
+            "les documents passent octet pour octet, même ceux qui ne se comptent pas",
+          ),
+        ),
+      makeDefault: z.boolean().default(false),
+      version: version.exactOptional(),
+    }),
+    answer: queueView,
+  },
+  "GET /api/v1/queues/zone": {
+    summary: {
+      en: "Lines for the zone file of a name server: by them devices find the queues from networks that multicast does not reach",
+      fr: "Des lignes pour le fichier de zone d'un serveur de noms : par elles, les appareils trouvent les files depuis des réseaux que la diffusion n'atteint pas",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ zone: z.string() }),
+  },
+  "POST /api/v1/queues/zone/check": {
+    summary: {
+      en: "Ask this network's name server for those lines, in the domain that devices search. Changes nothing",
+      fr: "Demander ces lignes au serveur de noms de ce réseau, dans le domaine où cherchent les appareils. Ne modifie rien",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ domain: dnsName }),
+    answer: z.object({
+      found: z.boolean(),
+      lines: z.array(z.object({ ok: z.boolean(), sentence: z.string() })),
+    }),
+  },
+  "GET /api/v1/queues/addresses": {
+    summary: {
+      en: "Addresses to print to, for the page that adds a printer",
+      fr: "Les adresses où imprimer, pour la page qui ajoute une imprimante",
+    },
+    subject: "queues",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),
+    }),
+  },
+  "DELETE /api/v1/queues/{queue}": {
+    summary: { en: "Remove a queue", fr: "Retirer une file" },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: queue,
+    query: z.object({
+      ifEmpty: yes
+        .exactOptional()
+        .meta(
+          note(
+            "refuse while documents wait or print there",
+            "refuser tant que des documents y attendent ou s'y impriment",
+          ),
+        ),
+    }),
+    answer: done,
+  },
+});

@@ -1,0 +1,19 @@
+// What the handlers of printers, queues and prices need besides the core.
+import type { NetworkService } from "../network/index.ts";
+import type { Discovery, Printers } from "./printer-access.ts";
+import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
+import type { ZoneFinding } from "../network/zone-check.ts";
+import type { Core } from "../../core.ts";
+
+export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {
+  readonly printers: Printers;
+  readonly discovery: Discovery;
+  /** Counts the pages of a document. */
+  readonly inspect: Inspection["inspect"];
+  /** Lines for a name server, by which other networks find the queues. */
+  readonly zoneOfQueues: () => string;
+  /** Compares those lines with the answers of the site's name server. */
+  readonly checkZone: (domain: string) => Promise<readonly ZoneFinding[]>;
+}
+
+export type PrintersContext = Core & PrintersService;

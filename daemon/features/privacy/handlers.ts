@@ -1,0 +1,11 @@
+// All handlers of privacy.
+import { paperHandlers } from "./handlers/papers.ts";
+import { privacyHandlers } from "./handlers/privacy.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { PrivacyContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, PrivacyContext> = {
+  ...paperHandlers,
+  ...privacyHandlers,
+};

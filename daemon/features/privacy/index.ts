@@ -1,0 +1,48 @@
+// Personal data: its deletion when its time is over, a person's export and erasure, and the legal papers.
+import type { PrivacyService } from "./service.ts";
+import { keepPrivacy, type PrivacyUpkeepParts } from "./upkeep.ts";
+import type { OpenLedger } from "../../books/ledger-reader.ts";
+import type { EngineAccess } from "../../boxes/cut-off.ts";
+import type { ScansService } from "../scans/service.ts";
+import type { StartupCore } from "../../core.ts";
+import { repeatErasures } from "./erasing.ts";
+import { Privacy } from "./privacy.ts";
+import type { Engine } from "../../boxes/engine.ts";
+
+export { handlers } from "./handlers.ts";
+export type { PrivacyService } from "./service.ts";
+
+interface PrivacyNeeds
+  extends Pick<PrivacyService, "certificates" | "addresses">,
+    Pick<PrivacyUpkeepParts, "kept" | "forgetPasswords" | "isClockRight"> {
+  readonly ledger: OpenLedger;
+  readonly engine: Engine;
+  /** undefined if this box keeps no journal. */
+  readonly offline: EngineAccess["offline"];
+  readonly scans: ScansService["scans"];
+}
+
+/** Repeats the erasures that a restored backup does not know. Runs before the box serves anybody. */
+export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchUp">): Promise<void> {
+  if (core.role === "alone") await repeatErasures({ ...core, log: core.log.child("privacy") });
+}
+
+export function start(core: StartupCore, needs: PrivacyNeeds): PrivacyService {
+  const { ledger, engine, offline, scans, certificates, addresses } = needs;
+  const upkeep = keepPrivacy({
+    ...core,
+    ...needs,
+    books: ledger.books,
+    repeatErasures: () => repeatErasuresAfterRestore(core),
+    mayTrim: () => !engine.clustered || engine.link().executor === core.box,
+    rewriteState: () => engine.rewrite(),
+    forgetJournal: async (before) => offline?.forget(before),
+  });
+  const privacy = new Privacy({
+    ...core,
+    reading: ledger.reading,
+    upkeep,
+    scansOf: async (user) => (await scans.personal.list(user)).scans,
+  });
+  return { privacy, certificates, addresses };
+}

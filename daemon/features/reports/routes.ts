@@ -1,0 +1,14 @@
+// All routes of reports.
+import { overviewRoutes } from "./routes/overview.ts";
+import { reportFileRoutes } from "./routes/report-files.ts";
+import { reportMailRoutes } from "./routes/report-mails.ts";
+import { reportRoutes } from "./routes/reports.ts";
+import { timelineRoutes } from "./routes/timeline.ts";
+
+export const routes = {
+  ...overviewRoutes,
+  ...reportFileRoutes,
+  ...reportMailRoutes,
+  ...reportRoutes,
+  ...timelineRoutes,
+};

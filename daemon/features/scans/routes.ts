@@ -1,0 +1,396 @@
+// Scans: where they come from and go, set up by operators; fetched and sent by their owners; started at a terminal's screen.
+import { z } from "zod";
+import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
+import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
+import { note, defineRoutes } from "../../http/route.ts";
+import {
+  done,
+  email,
+  groupName,
+  moneyOut,
+  terminalName,
+  time,
+  typedLogin,
+  version,
+} from "../../http/schemas/shapes.ts";
+
+const target = z.enum(scanTargets);
+
+const scannerView = z
+  .object({
+    name: z.string(),
+    title: z.string().exactOptional(),
+    address: z.string().exactOptional(),
+    terminal: z.string().exactOptional(),
+    escl: z.string().exactOptional(),
+    mail: z.string().exactOptional(),
+    /** Has a password for FTP. */
+    ftp: z.boolean(),
+    /** Sends Internet faxes through this box. */
+    ifax: z.literal(true).exactOptional(),
+  })
+  .meta({ id: "Scanner" });
+export type ScannerView = z.output<typeof scannerView>;
+
+const scanningView = z
+  .object({
+    scanners: z.array(scannerView),
+    to: target,
+    groups: z.record(z.string(), target),
+    folder: z.object({ path: z.string(), user: z.string(), password: z.boolean() }).exactOptional(),
+    mailBytes: z.int(),
+    /** Address at which scanners reach this box by FTP; absent: the settings name none. */
+    ftp: z.string().exactOptional(),
+    version,
+  })
+  .meta({ id: "Scanning" });
+export type ScanningView = z.output<typeof scanningView>;
+
+const scanView = z
+  .object({
+    id: z.string(),
+    name: z.string(),
+    scanner: z.string(),
+    at: time,
+    bytes: z.int(),
+    pages: z.int().exactOptional(),
+    /** The scan's end is missing. */
+    cut: z.literal(true).exactOptional(),
+    cutReason: z.enum(cutReasons).exactOptional(),
+    to: target.exactOptional(),
+    /** Recipient, where it is sent as an Internet fax. */
+    faxTo: z.string().exactOptional(),
+    /** Reason why it has not arrived, and when it is sent again. */
+    problem: z.enum(scanProblems).exactOptional(),
+    nextAt: time.exactOptional(),
+    /** Time at which it arrived: its document is no longer here. */
+    arrivedAt: time.exactOptional(),
+  })
+  .meta({ id: "Scan" });
+export type ScanView = z.output<typeof scanView>;
+
+const params = z.object({ scan: z.uuid().transform((value) => value as ScanId) });
+const scannerParams = z.object({
+  scanner: z
+    .string()
+    .regex(namePattern)
+    .transform((value) => value as ScannerName),
+});
+const word = z.string().trim().max(253).exactOptional();
+
+const kioskScanView = z
+  .object({
+    scanners: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
+    targets: z.array(target),
+    to: target.exactOptional(),
+    mailBytes: z.int(),
+    /** `ready`: scanned, and neither sent nor discarded yet. */
+    state: z.enum(["scanning", "ready", "done", "failed"]).exactOptional(),
+    price: moneyOut.exactOptional(),
+    /** The machine's own counters book the pages, also those of a discarded scan. */
+    counted: z.literal(true).exactOptional(),
+    pages: z.int().exactOptional(),
+    bytes: z.int().exactOptional(),
+    cut: z.literal(true).exactOptional(),
+    cutReason: z.enum(cutReasons).exactOptional(),
+    /** Id of the last scan that this person started at the scanner's own panel, where only a part of it has come. */
+    cutUpload: z.string().exactOptional(),
+    /** A scanner beside this screen sends scans from its own panel. */
+    uploads: z.literal(true).exactOptional(),
+    sentence: z.string().exactOptional(),
+  })
+  .meta({ id: "KioskScan" });
+export type KioskScanView = z.output<typeof kioskScanView>;
+
+export const routes = defineRoutes({
+  "GET /api/v1/scanning": {
+    summary: { en: "Scanners, and where scans go", fr: "Les scanners, et où vont les numérisations" },
+    subject: "terminals",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: scanningView,
+  },
+  "PUT /api/v1/scanning": {
+    summary: {
+      en: "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
+      fr: "Fixer où vont les numérisations, pour tous et pour des groupes, et le compte des dossiers. Ce qui n'est pas donné reste",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      to: target.exactOptional(),
+      groups: z.record(groupName, target).exactOptional(),
+      folder: z
+        .strictObject({
+          path: z
+            .string()
+            .trim()
+            .max(400)
+            .meta(
+              note(
+                "//server/share/{login}; empty: no folders",
+                "//serveur/partage/{login} ; vide : aucun dossier",
+              ),
+            ),
+          user: z
+            .string()
+            .trim()
+            .max(200)
+            .regex(/^[^%]*$/)
+            .exactOptional(),
+          password: z.string().max(200).exactOptional(),
+        })
+        .exactOptional(),
+      mailBytes: z.int().min(100_000).max(50_000_000).exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: scanningView,
+  },
+  "PUT /api/v1/scanning/scanners/{scanner}": {
+    summary: {
+      en: "Add or change a scanner. What is not given stays as it is, an empty text takes it away",
+      fr: "Ajouter ou modifier un scanner. Ce qui n'est pas donné reste, un texte vide le retire",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: scannerParams,
+    body: z.strictObject({
+      title: word,
+      address: word.meta(note("name or address from which it sends", "nom ou adresse d'où il envoie")),
+      terminal: z.union([z.literal(""), terminalName]).exactOptional(),
+      escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
+      mail: email.exactOptional(),
+      password: z
+        .string()
+        .max(200)
+        .exactOptional()
+        .meta(note("with which it signs in by FTP", "avec lequel il se connecte par FTP")),
+      ifax: z.boolean().exactOptional(),
+    }),
+    answer: scannerView,
+  },
+  "DELETE /api/v1/scanning/scanners/{scanner}": {
+    summary: { en: "Remove a scanner", fr: "Retirer un scanner" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: scannerParams,
+    answer: done,
+  },
+  "POST /api/v1/scanning/trial": {
+    summary: {
+      en: "Write a small file into a person's folder, as a scan would be",
+      fr: "Écrire un petit fichier dans le dossier d'une personne, comme le serait une numérisation",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ login: typedLogin }),
+    answer: z.object({ name: z.string() }),
+  },
+  "GET /api/v1/scans": {
+    summary: {
+      en: "Scans on this box, newest first, without their documents",
+      fr: "Les numérisations de ce boîtier, les plus récentes d'abord, sans leurs documents",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ scans: z.array(scanView.extend({ login: z.string().exactOptional() })) }),
+  },
+  "PUT /api/v1/scans/{scan}/owner": {
+    summary: {
+      en: "Give a scan that nobody has claimed to a person",
+      fr: "Attribuer à une personne une numérisation que personne n'a réclamée",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ login: typedLogin }),
+    answer: scanView,
+  },
+  "DELETE /api/v1/scans/{scan}": {
+    summary: { en: "Delete a scan", fr: "Supprimer une numérisation" },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "GET /api/v1/me/scans": {
+    summary: {
+      en: "My scans, newest first, and scans of nobody that may be mine",
+      fr: "Mes numérisations, les plus récentes d'abord, et celles de personne qui peuvent être les miennes",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      scans: z.array(scanView),
+      unclaimed: z.array(scanView),
+      /** Destinations that I may choose. */
+      targets: z.array(target),
+      mailBytes: z.int(),
+    }),
+  },
+  "GET /api/v1/me/scans/{scan}/document": {
+    summary: { en: "Download a scan of mine", fr: "Télécharger une de mes numérisations" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    file: true,
+    answer: z.unknown(),
+  },
+  "PUT /api/v1/me/scans/{scan}": {
+    summary: {
+      en: "Send a scan of mine to my mail address or my folder, or once more",
+      fr: "Envoyer une de mes numérisations à mon adresse e-mail ou dans mon dossier, ou l'envoyer à nouveau",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ to: target }),
+    answer: scanView,
+  },
+  "POST /api/v1/me/scans/{scan}/claim": {
+    summary: {
+      en: "Say that a scan of nobody is mine",
+      fr: "Dire qu'une numérisation de personne est la mienne",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: scanView,
+  },
+  "DELETE /api/v1/me/scans/{scan}": {
+    summary: {
+      en: "Delete a scan of mine. It can be had back for ten seconds",
+      fr: "Supprimer une de mes numérisations. Elle peut être reprise pendant dix secondes",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/me/scans/{scan}/keep": {
+    summary: {
+      en: "Have back a scan that I just deleted",
+      fr: "Reprendre une numérisation que je viens de supprimer",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: scanView,
+  },
+  "GET /api/v1/kiosk/scan": {
+    summary: {
+      en: "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
+      fr: "Les scanners à côté de cet écran, les destinations de la personne connectée, et où en est sa numérisation",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: kioskScanView,
+  },
+  "POST /api/v1/kiosk/scan": {
+    summary: {
+      en: "Scan what lies in the feeder, else on the glass, for the person who is signed in",
+      fr: "Numériser ce qui est dans le chargeur, sinon sur la vitre, pour la personne connectée",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      scanner: scannerParams.shape.scanner,
+      color: z.enum(["color", "grey"]),
+      duplex: z.boolean(),
+      /** Default: `any`, all of the glass or the feeder. */
+      size: z.enum(scanSizes).exactOptional(),
+      to: target,
+    }),
+    answer: kioskScanView,
+  },
+  "PUT /api/v1/kiosk/scan": {
+    summary: {
+      en: "Send or discard the scan that is ready. Without an answer it is sent when the person leaves",
+      fr: "Envoyer ou supprimer la numérisation qui est prête. Sans réponse, elle est envoyée au départ de la personne",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ act: z.enum(["send", "discard"]) }),
+    answer: kioskScanView,
+  },
+  "DELETE /api/v1/kiosk/scan": {
+    summary: {
+      en: "Stop the scan. Pages that came already are kept",
+      fr: "Arrêter la numérisation. Les pages déjà arrivées sont gardées",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: done,
+  },
+});

@@ -1,0 +1,13 @@
+// All handlers of sign-in.
+import { secondFactorHandlers } from "./handlers/second-factor.ts";
+import { sessionHandlers } from "./handlers/session.ts";
+import { signInServiceHandlers } from "./handlers/sign-in-services.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { SignInContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, SignInContext> = {
+  ...secondFactorHandlers,
+  ...sessionHandlers,
+  ...signInServiceHandlers,
+};

@@ -1,0 +1,54 @@
+// Sign-in: passwords, second factors, sign-in services and sessions of browsers.
+import type { SignInService } from "./service.ts";
+import { DirectoryPasswords } from "./directory-passwords.ts";
+import { createSignIn, type SignIn } from "./sign-in.ts";
+import { SignedInPeople } from "./signed-in-people.ts";
+import type { StartupCore } from "../../core.ts";
+import { SecondFactors } from "./second-factor.ts";
+import { ProviderSignIn } from "./providers/provider-sign-in.ts";
+import { serveSignIn, signInAtVoters } from "./remote-sign-in.ts";
+import { RecentProofs } from "./recent-proofs.ts";
+import type { Engine } from "../../boxes/engine.ts";
+
+export { handlers } from "./handlers.ts";
+export type { SignInService } from "./service.ts";
+export { addSignInServices, bringsAnswer } from "./handlers/sign-in-services.ts";
+
+interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
+  /** The LDAP directories that check the passwords of their people. */
+  readonly directories: Parameters<typeof DirectoryPasswords.open>[0]["directories"];
+  /** undefined if this box works alone. */
+  readonly clustered: Engine["clustered"];
+}
+
+export interface StartedSignIn extends SignInService {
+  readonly signIn: SignIn;
+  readonly present: SignedInPeople;
+  /** Forgets the cached directory passwords of people who were erased. */
+  readonly forgetPasswords: DirectoryPasswords["forgetErased"];
+}
+
+export async function start(
+  core: StartupCore,
+  { directories, clustered, certificates, addresses }: SignInNeeds,
+): Promise<StartedSignIn> {
+  const parts = { ...core, log: core.log.child("sign-in") };
+  const passwords = await DirectoryPasswords.open({ ...parts, directories });
+  const signIn = createSignIn({ ...parts, directories: passwords });
+  const secondFactors = new SecondFactors(parts);
+  const providers = new ProviderSignIn(parts);
+  if (clustered?.voter)
+    serveSignIn(clustered.peers, { accounting: core.accounting, signIn, secondFactors, providers });
+  return {
+    certificates,
+    addresses,
+    signIn,
+    secondFactors,
+    providers,
+    voterSignIn: signInAtVoters(core.role === "observer" ? clustered : undefined),
+    asksSecondFactor: core.config.people.secondFactor,
+    proofs: new RecentProofs(core.clock),
+    present: new SignedInPeople(core.clock),
+    forgetPasswords: (isErased) => passwords.forgetErased(isErased),
+  };
+}

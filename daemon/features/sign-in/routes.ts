@@ -1,0 +1,10 @@
+// All routes of sign-in.
+import { secondFactorRoutes } from "./routes/second-factor.ts";
+import { sessionRoutes } from "./routes/session.ts";
+import { signInServiceRoutes } from "./routes/sign-in-services.ts";
+
+export const routes = {
+  ...secondFactorRoutes,
+  ...sessionRoutes,
+  ...signInServiceRoutes,
+};

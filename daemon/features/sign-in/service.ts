@@ -1,0 +1,28 @@
+// What the handlers of sign-in need besides the core.
+import type { NetworkService } from "../network/index.ts";
+import type { SignIn } from "./sign-in.ts";
+import type { ProviderSignIn } from "./providers/provider-sign-in.ts";
+import type { VoterSignIn } from "./remote-sign-in.ts";
+import type { SecondFactors } from "./second-factor.ts";
+import type { RecentProofs } from "./recent-proofs.ts";
+import type { SignedInPeople } from "./signed-in-people.ts";
+import type { Core } from "../../core.ts";
+
+export interface SignInService extends Pick<NetworkService, "certificates" | "addresses"> {
+  readonly signIn: Pick<SignIn, "byPassword">;
+  /** Sign-in by OpenID Connect, SAML or CAS. */
+  readonly providers: Pick<
+    ProviderSignIn,
+    "begin" | "stateOf" | "check" | "entryOf" | "trialOf" | "endByProvider" | "signOutAddress"
+  >;
+  readonly voterSignIn: VoterSignIn;
+  readonly secondFactors: Pick<SecondFactors, "isOn" | "check" | "draw" | "set">;
+  /** True if the settings require a second factor of people with a role. */
+  readonly asksSecondFactor: boolean;
+  /** The sessions whose user typed their password again in the last minutes. */
+  readonly proofs: Pick<RecentProofs, "prove" | "isRecent">;
+  /** Remembers who is signed in at which network address. */
+  readonly present: Pick<SignedInPeople, "seen" | "left">;
+}
+
+export type SignInContext = Core & SignInService;

@@ -1,0 +1,25 @@
+// All handlers of the system.
+import { aboutHandlers } from "./handlers/about.ts";
+import { diskHandlers } from "./handlers/disk.ts";
+import { firstRunHandlers } from "./handlers/first-run.ts";
+import { logHandlers } from "./handlers/log.ts";
+import { placeHandlers } from "./handlers/place.ts";
+import { settingsHandlers } from "./handlers/settings.ts";
+import { setupHandlers } from "./handlers/setup.ts";
+import { boxHandlers } from "./handlers/status.ts";
+import { updateHandlers } from "./handlers/updates.ts";
+import type { routes } from "./routes.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { SystemContext } from "./service.ts";
+
+export const handlers: Handlers<typeof routes, SystemContext> = {
+  ...aboutHandlers,
+  ...diskHandlers,
+  ...firstRunHandlers,
+  ...logHandlers,
+  ...placeHandlers,
+  ...settingsHandlers,
+  ...setupHandlers,
+  ...boxHandlers,
+  ...updateHandlers,
+};

@@ -1,0 +1,22 @@
+// All routes of the system.
+import { aboutRoutes } from "./routes/about.ts";
+import { diskRoutes } from "./routes/disk.ts";
+import { firstRunRoutes } from "./routes/first-run.ts";
+import { logRoutes } from "./routes/log.ts";
+import { placeRoutes } from "./routes/place.ts";
+import { settingsRoutes } from "./routes/settings.ts";
+import { setupRoutes } from "./routes/setup.ts";
+import { boxRoutes } from "./routes/status.ts";
+import { updateRoutes } from "./routes/updates.ts";
+
+export const routes = {
+  ...aboutRoutes,
+  ...diskRoutes,
+  ...firstRunRoutes,
+  ...logRoutes,
+  ...placeRoutes,
+  ...settingsRoutes,
+  ...setupRoutes,
+  ...boxRoutes,
+  ...updateRoutes,
+};

@@ -1,0 +1,104 @@
+// The box itself: its ledger, its health, its backup.
+import { z } from "zod";
+import { clockView } from "../../network/routes/network.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { longText, passphrase, time } from "../../../http/schemas/shapes.ts";
+import { verification } from "../../credit/routes/ledger.ts";
+
+export const statusView = z
+  .object({
+    box: z.string(),
+    name: z.string(),
+    version: z.string(),
+    startedAt: time,
+    now: time,
+    currency: z.string(),
+    http: z.string(),
+    https: z.string().exactOptional(),
+    ipp: z.string(),
+    ipps: z.string().exactOptional(),
+    store: z.object({
+      engine: z.string(),
+      revision: z.int(),
+      keys: z.int(),
+      bytes: z.int(),
+      breaches: z.array(z.string()),
+    }),
+    books: z.object({
+      rows: z.int(),
+      behind: z.int(),
+      problem: z.string().exactOptional(),
+      verified: verification.extend({ at: time }).exactOptional(),
+    }),
+    spool: z.object({ jobs: z.int(), bytes: z.int(), most: z.int(), free: z.int() }),
+    /** `orders`: of the print room, that wait for a price or for paper. */
+    jobs: z.object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() }),
+    users: z.int(),
+    printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
+    devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
+    engines: z.array(z.string()),
+    /** While an update is on trial: whether a test page was inspected and converted. */
+    selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
+    memoryBytes: z.int(),
+    loop: z.object({ longestMs: z.int(), long: z.int() }),
+    zone: z.string(),
+    clock: clockView,
+  })
+  .meta({ id: "Status" });
+export type StatusView = z.output<typeof statusView>;
+
+/** needs: someone must act. advice: works, could be better. */
+export const finding = z
+  .object({
+    level: z.enum(["needs", "advice"]),
+    code: z.string(),
+    subject: z.string().exactOptional(),
+    sentence: z.string(),
+    remedy: z.string(),
+    /** Command that repairs it, typed on the machine. */
+    command: z.string().exactOptional(),
+  })
+  .meta({ id: "Finding" });
+export type FindingView = z.output<typeof finding>;
+
+export const boxRoutes = defineRoutes({
+  "GET /api/v1/status": {
+    summary: { en: "How the box is", fr: "Comment va le boîtier" },
+    subject: "box",
+    who: "operator",
+    permission: "console.open",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: statusView,
+  },
+  "GET /api/v1/findings": {
+    summary: { en: "What is wrong, and what to do", fr: "Ce qui ne va pas, et que faire" },
+    subject: "box",
+    who: "operator",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ findings: z.array(finding) }),
+  },
+  "POST /api/v1/backups": {
+    summary: {
+      en: "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
+      fr: "Écrire une sauvegarde dans un fichier de cette machine ; sans phrase secrète, sa clé est tirée au sort et mise dans un fichier à côté",
+    },
+    subject: "box",
+    who: "owner",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ file: longText, passphrase: passphrase.exactOptional() }),
+    answer: z.object({
+      file: z.string(),
+      bytes: z.int(),
+      authority: z.string(),
+      key: z.string().exactOptional(),
+    }),
+  },
+});

@@ -1,0 +1,45 @@
+// What the handlers of the box itself need besides the core.
+import type { SignInService } from "../sign-in/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { PeopleService } from "../people/index.ts";
+import type { PaymentsService } from "../payments/index.ts";
+import type { CopiersService } from "../copiers/index.ts";
+import type { TerminalsService } from "../terminals/index.ts";
+import type { JobsService } from "../jobs/index.ts";
+import type { BackupService } from "../backup/index.ts";
+import type { BoxStatus } from "./status.ts";
+import type { Setup } from "./setup.ts";
+import type { FirstRun } from "./first-run.ts";
+import type { LocaleService } from "./locale.ts";
+import type { Updates } from "./updates/updates.ts";
+import type { DiskKey } from "./updates/disk-key.ts";
+import type { LogFiles } from "../../runtime/log-files.ts";
+import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Core } from "../../core.ts";
+
+export interface SystemService
+  extends SignInService,
+    Pick<PrintersService, "printers">,
+    Pick<PeopleService, "cardClaims">,
+    Pick<PaymentsService, "payments">,
+    Pick<CopiersService, "copiers">,
+    Pick<TerminalsService, "terminals">,
+    Pick<JobsService, "upload">,
+    Pick<BackupService, "backup" | "takeBackup" | "restores"> {
+  readonly status: () => BoxStatus | Promise<BoxStatus>;
+  /** The code with which the first administrator claims the box. */
+  readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
+  readonly firstRun: FirstRun;
+  readonly place: LocaleService;
+  /** The document of the first run's test print: three pages, one in colour. */
+  readonly testDocument: () => AsyncIterable<Uint8Array>;
+  readonly updates: Updates;
+  readonly diskKey: DiskKey;
+  /** The log files in the data directory. */
+  readonly kept: Pick<LogFiles, "newestFirst" | "oldest">;
+  /** Restarts the box a moment later, so that the response can still be sent. */
+  readonly restart: () => void;
+  readonly cluster: Cluster;
+}
+
+export type SystemContext = Core & SystemService;

@@ -1,0 +1,91 @@
+// Terminals: runs their sessions (`daemon/terminals/`), and connects readers, keypads and screens to them.
+import type { TerminalsService } from "./service.ts";
+import type { Printing } from "../../printing/start.ts";
+import type { SignIn } from "../sign-in/sign-in.ts";
+import type { CardReading } from "../people/card-reading.ts";
+import type { CardBinding } from "../people/card-binding.ts";
+import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
+import type { Copiers } from "../copiers/copiers.ts";
+import { BoxDevices } from "./devices.ts";
+import { TerminalVisits } from "../../terminals/terminal-visits.ts";
+import type { Queue } from "../../domain/printing.ts";
+import type { TerminalName } from "../../domain/ids.ts";
+import type { StartupCore } from "../../core.ts";
+import { setTerminals } from "./configured-terminals.ts";
+import { createTerminalService } from "./terminal-service.ts";
+import { RunningTerminals } from "./running-terminals.ts";
+import { createSimulation } from "./simulation.ts";
+
+export { handlers } from "./handlers.ts";
+export type { TerminalsService } from "./service.ts";
+export { deviceProblems } from "./device-plan.ts";
+
+interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addresses" | "printers"> {
+  readonly printing: Printing;
+  readonly signIn: SignIn;
+  readonly cardReading: CardReading;
+  readonly binding: CardBinding;
+  readonly paymentDevices: PaymentDevices;
+  readonly copiers: Copiers;
+}
+
+export interface StartedTerminals extends TerminalsService {
+  readonly terminals: BoxDevices;
+  /** Tells who is signed in at each terminal. */
+  readonly terminalSessions: TerminalVisits;
+  /** Makes the terminals of a queue's printers draw attention to themselves (IPP's Identify-Printer). */
+  readonly identify: (queue: Queue) => void;
+  /** Keeps the user of a terminal signed in, as a key press would. */
+  readonly stay: (terminal: TerminalName) => void;
+}
+
+export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<StartedTerminals> {
+  const { accounting, config, settings, clock, guard, log, shutdown } = core;
+  const { printing, signIn, cardReading, binding, paymentDevices: payments, copiers } = needs;
+  await setTerminals(core);
+  const service = createTerminalService({
+    ...printing,
+    accounting,
+    payments,
+    copiers,
+    signIn,
+    cardReading,
+    binding,
+    clock,
+    asksSecondFactor: config.people.secondFactor,
+  });
+  const terminalSessions = new TerminalVisits(clock);
+  const running = new RunningTerminals({
+    ...core,
+    visits: terminalSessions,
+    service,
+    monitor: printing.monitor,
+  });
+  shutdown.add("terminals", () => running.close());
+  const devices = new BoxDevices({
+    ...core,
+    running,
+    payments,
+    closed: (port) => guard.at(port),
+    log: log.child("devices"),
+  });
+  shutdown.add("devices", () => devices.close());
+  // Changed terminals and devices apply without a restart.
+  settings.follow(async (changed) => {
+    if (!changed.includes("terminals") && !changed.includes("devices.cctalkPin")) return;
+    await setTerminals(core);
+    await devices.renew();
+  });
+  const { simulated } = printing;
+  return {
+    certificates: needs.certificates,
+    addresses: needs.addresses,
+    printers: needs.printers,
+    copiers,
+    terminals: devices,
+    ...(simulated ? { simulation: createSimulation({ ...core, ...printing, printers: simulated }) } : {}),
+    terminalSessions,
+    identify: (queue) => running.identify(queue),
+    stay: (terminal) => running.handle(terminal)?.stay(),
+  };
+}

@@ -1,0 +1,14 @@
+// All routes of terminals.
+import { coinRoutes } from "./routes/coins.ts";
+import { kioskRoutes } from "./routes/kiosk.ts";
+import { readerRoutes } from "./routes/readers.ts";
+import { simulationRoutes } from "./routes/simulation.ts";
+import { terminalRoutes } from "./routes/terminals.ts";
+
+export const routes = {
+  ...coinRoutes,
+  ...kioskRoutes,
+  ...readerRoutes,
+  ...simulationRoutes,
+  ...terminalRoutes,
+};

@@ -1,0 +1,145 @@
+// Routes of terminals: their places, their screens, and simulated cards and keys.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { cardNumber, done, printerName, terminalName, time, version } from "../../../http/schemas/shapes.ts";
+
+const terminal = z.object({ terminal: terminalName });
+
+/** A reader, keypad or payment device; its times are of this box's life, and none tells which card or key it was. */
+const terminalDevice = z.object({
+  name: z.string(),
+  kind: z.string(),
+  state: z.enum(["ready", "absent", "failed"]),
+  /** Fault of the device, in the reader's language. */
+  sentence: z.string().exactOptional(),
+  /** Reader profile that it follows. */
+  profile: z.string().exactOptional(),
+  /** Since when it is as it is. */
+  changedAt: time.exactOptional(),
+  heardAt: time.exactOptional(),
+  /** Time at which something was read that is no card of ours. */
+  droppedAt: time.exactOptional(),
+  droppedAs: z.enum(["unreadable", "payment-card", "random-number", "no-number"]).exactOptional(),
+});
+
+export const terminalView = z
+  .object({
+    name: z.string(),
+    printers: z.array(z.string()),
+    version,
+    screens: z.int(),
+    devices: z.array(terminalDevice),
+  })
+  .meta({ id: "Terminal" });
+export type TerminalView = z.output<typeof terminalView>;
+/** Current screen of a terminal, rendered by the box in the caller's language. */
+export const screenView = z
+  .object({
+    terminal: z.string(),
+    state: z.string(),
+    lines: z.array(z.string()),
+    twoLines: z.tuple([z.string(), z.string()]),
+  })
+  .meta({ id: "Screen" });
+export type ScreenView = z.output<typeof screenView>;
+
+export const terminalRoutes = defineRoutes({
+  "GET /api/v1/terminals": {
+    summary: {
+      en: "Every terminal, with what is plugged in",
+      fr: "Tous les terminaux, avec ce qui y est branché",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ terminals: z.array(terminalView) }),
+  },
+  "PUT /api/v1/terminals/{terminal}": {
+    summary: { en: "Add or change a terminal", fr: "Ajouter ou modifier un terminal" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    body: z.strictObject({ printers: z.array(printerName).min(1).max(16), version: version.exactOptional() }),
+    answer: terminalView,
+  },
+  "DELETE /api/v1/terminals/{terminal}": {
+    summary: {
+      en: "Remove a terminal, with the screens that stand for it",
+      fr: "Retirer un terminal, avec les écrans qui en tiennent lieu",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    answer: done,
+  },
+  "GET /api/v1/terminals/{terminal}/screen": {
+    summary: { en: "What the terminal shows", fr: "Ce que montre le terminal" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    answer: screenView,
+  },
+  "GET /api/v1/terminals/{terminal}/live": {
+    summary: {
+      en: "What the terminal shows, each time it changes",
+      fr: "Ce que montre le terminal, à chaque changement",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    answer: screenView,
+    lines: true,
+  },
+  "POST /api/v1/terminals/{terminal}/card": {
+    summary: { en: "Hold a card to a simulated reader", fr: "Présenter une carte à un lecteur simulé" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    body: z.strictObject({ number: cardNumber }),
+    answer: screenView,
+  },
+  "POST /api/v1/terminals/{terminal}/keys": {
+    summary: {
+      en: "Press keys: 0 to 9, # or * as on the pad",
+      fr: "Appuyer sur des touches : 0 à 9, # ou * comme au clavier",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    body: z.strictObject({
+      keys: z
+        .string()
+        .min(1)
+        .max(64)
+        .regex(/^[0-9#*]+$/),
+    }),
+    answer: screenView,
+  },
+});

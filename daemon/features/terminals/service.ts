@@ -1,0 +1,18 @@
+// What the handlers of terminals need besides the core.
+import type { NetworkService } from "../network/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { CopiersService } from "../copiers/index.ts";
+import type { Terminals } from "./terminal-access.ts";
+import type { Simulation } from "./simulation.ts";
+import type { Core } from "../../core.ts";
+
+export interface TerminalsService
+  extends Pick<NetworkService, "certificates" | "addresses">,
+    Pick<PrintersService, "printers">,
+    Pick<CopiersService, "copiers"> {
+  readonly terminals: Terminals;
+  /** Absent unless the settings enable simulated devices. */
+  readonly simulation?: Simulation;
+}
+
+export type TerminalsContext = Core & TerminalsService;

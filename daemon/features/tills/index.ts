@@ -1,0 +1,32 @@
+// Tills: the cash desk with its receipts and closings, and the coin and card devices at terminals.
+import type { Visits } from "../people/visits.ts";
+import type { StartupCore } from "../../core.ts";
+import { PaymentDevices } from "./devices/payment-devices.ts";
+import { say } from "../../words/index.ts";
+import { closeTills } from "./period-closing.ts";
+
+export { handlers } from "./handlers.ts";
+
+interface TillsNeeds {
+  /** A card that a terminal sells belongs to a new visit. */
+  readonly visits: Pick<Visits, "beginAtTerminal">;
+}
+
+/** The handlers of tills need only the core. The terminals get the payment devices. */
+export function start(
+  core: StartupCore,
+  { visits }: TillsNeeds,
+): { readonly paymentDevices: PaymentDevices } {
+  const { config, log, shutdown } = core;
+  const paymentDevices = new PaymentDevices({
+    ...core,
+    nameOf: (number) => say(config.language, "coins.card", { number }),
+    // Observers sell no cards.
+    ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(config.language) }),
+    log: log.child("cash"),
+    titleOf: (terminal, kind) => say(config.language, `coins.${kind}`, { terminal }),
+  });
+  shutdown.add("payment devices", async () => paymentDevices.close());
+  shutdown.add("tills", closeTills(core).stop);
+  return { paymentDevices };
+}

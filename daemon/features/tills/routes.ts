@@ -1,0 +1,406 @@
+// The cash desk: tills, their payments, receipts and closings.
+import { z } from "zod";
+import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
+import { closingSpans, payForms, tillActs } from "../../domain/till.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { amount, count, done, moneyOut, text, time, typedLogin, version } from "../../http/schemas/shapes.ts";
+
+export const tillName = z
+  .string()
+  .regex(namePattern)
+  .max(32)
+  .transform((name) => name as TillName);
+const params = z.object({ till: tillName });
+const payment = z
+  .string()
+  .max(256)
+  .transform((id) => id as RowId);
+
+const form = z.enum(payForms);
+const forms = z.object({ cash: moneyOut, cheque: moneyOut, card: moneyOut });
+/** Absent: nothing. */
+const amounts = {
+  cash: amount.exactOptional(),
+  cheque: amount.exactOptional(),
+  card: amount.exactOptional(),
+};
+const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
+
+const receiptLine = z.object({
+  /** Id of its row in the ledger. */
+  id: z.string(),
+  receipt: z.string(),
+  login: z.string(),
+  name: z.string(),
+  email: z.boolean(),
+  /** Below 0: money went back. */
+  amount: moneyOut,
+  form,
+  at: time,
+  by: z.string(),
+  balance: moneyOut,
+  /** Was taken back. */
+  back: z.boolean(),
+  /** Was handed out: the next one is a duplicate. */
+  handed: z.boolean(),
+  /** The cashier may take it back: the till was not counted since. */
+  undo: z.boolean(),
+});
+export type TillReceiptView = z.output<typeof receiptLine>;
+
+const tillView = z
+  .object({
+    name: z.string(),
+    title: z.string(),
+    /** Name of its box. */
+    box: z.string(),
+    /** This box is its box: only there it takes money. */
+    here: z.boolean(),
+    open: z
+      .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
+      .exactOptional(),
+    held: forms,
+    /** Cash beyond what it may hold. */
+    beyond: moneyOut,
+    mostHeld: moneyOut,
+    mostADay: moneyOut,
+    paysOut: z.boolean(),
+    /** Filled by coin acceptors of a terminal: no cashier opens it. */
+    automatic: z.boolean(),
+    /** Money in it without an owner, since it was counted. */
+    unclaimed: z.array(
+      z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }),
+    ),
+    /** Since it was set up. */
+    ever: z.object(totals),
+    /** The last first. */
+    receipts: z.array(receiptLine),
+    version,
+  })
+  .meta({ id: "Till" });
+export type TillView = z.output<typeof tillView>;
+
+const person = z.object({
+  login: z.string(),
+  name: z.string(),
+  department: z.string().exactOptional(),
+  spendable: moneyOut,
+  /** Part of the credit that can be paid out. */
+  own: moneyOut,
+  /** Absent: the person owes nothing. */
+  debt: moneyOut.exactOptional(),
+});
+export type TillPersonView = z.output<typeof person>;
+
+const paid = z.object({
+  receipt: z.string(),
+  balance: moneyOut,
+  /** The box is cut off: it tells the balance as far as it knows. */
+  alone: z.literal(true).exactOptional(),
+});
+
+const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut });
+
+const receipt = z
+  .object({
+    receipt: z.string(),
+    duplicate: z.boolean(),
+    till: z.string(),
+    issuer: z.string().exactOptional(),
+    name: z.string(),
+    login: z.string(),
+    amount: moneyOut,
+    form,
+    at: time,
+    by: z.string(),
+    balance: moneyOut,
+    vat: vat.exactOptional(),
+    /** VAT at further rates, in a pay-out. */
+    moreVat: z.array(vat).exactOptional(),
+  })
+  .meta({ id: "TillReceipt" });
+export type HandedReceiptView = z.output<typeof receipt>;
+
+const line = z
+  .object({
+    id: z.string(),
+    at: time,
+    by: z.string(),
+    line: z.int(),
+    act: z.enum(tillActs),
+    receipt: z.string().exactOptional(),
+    /** Numbers just before this receipt that have no line. */
+    skipped: z.int().exactOptional(),
+    login: z.string().exactOptional(),
+    reason: z.string().exactOptional(),
+    forms: forms.partial().exactOptional(),
+    late: z.literal(true).exactOptional(),
+    closing: z
+      .object({
+        span: z.enum(closingSpans),
+        start: z.iso.date(),
+        first: z.int(),
+        last: z.int(),
+        ...totals,
+        forms,
+        ever: z.object(totals),
+      })
+      .exactOptional(),
+    counted: z.object({ at: time, first: z.int(), float: moneyOut, ...totals }).exactOptional(),
+  })
+  .meta({ id: "TillLine" });
+export type TillLineView = z.output<typeof line>;
+
+const vatRule = z.object({
+  due: z.enum(["print", "payment"]),
+  permille: z.int().min(0).max(1_000),
+  version: version.exactOptional(),
+});
+
+export const routes = defineRoutes({
+  "GET /api/v1/tills": {
+    summary: { en: "Tills, with their last receipts", fr: "Les caisses, avec leurs derniers reçus" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ tills: z.array(tillView) }),
+  },
+  "PUT /api/v1/tills/{till}": {
+    summary: {
+      en: "Add or change a till. A new one stands at this box",
+      fr: "Ajouter ou modifier une caisse. Une nouvelle caisse est sur ce boîtier",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      title: z.string().trim().max(100).exactOptional(),
+      /** Cash that it may hold; 0: any amount. */
+      mostHeld: amount.exactOptional(),
+      /** Payments that it takes in a day at an observer. */
+      mostADay: amount.exactOptional(),
+      paysOut: z.boolean().exactOptional(),
+      /** Till of a coin acceptor at an observer, named `coins-` and its terminal. */
+      automatic: z.literal(true).exactOptional(),
+      /** Moves it to this box. */
+      here: z.literal(true).exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: tillView,
+  },
+  "DELETE /api/v1/tills/{till}": {
+    summary: {
+      en: "Remove a till. Its numbers go on if it comes back",
+      fr: "Retirer une caisse. Si elle revient, sa numérotation continue",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "GET /api/v1/tills/{till}/people": {
+    summary: {
+      en: "People to pay for, by card or by part of their name",
+      fr: "Les personnes pour qui payer, par carte ou par une partie du nom",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({ search: z.string().trim().min(1).max(100) }),
+    answer: z.object({ people: z.array(person) }),
+  },
+  "POST /api/v1/tills/{till}/opening": {
+    summary: { en: "Open a till with its float", fr: "Ouvrir une caisse avec son fonds" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({
+      float: amount,
+      /** Part of the float that the accountant added since the count. Absent: all of it in an empty till, else nothing. */
+      topped: amount.exactOptional(),
+    }),
+    answer: tillView,
+  },
+  "POST /api/v1/tills/{till}/payments": {
+    summary: {
+      en: "Take a payment and add it to somebody's credit",
+      fr: "Encaisser un paiement et l'ajouter au crédit d'une personne",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ login: typedLogin, amount, form: form.default("cash") }),
+    answer: paid,
+  },
+  "POST /api/v1/tills/{till}/reversals": {
+    summary: {
+      en: "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
+      fr: "Annuler un paiement : le caissier tant que la caisse n'est pas comptée, ensuite un administrateur avec un motif",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ payment, reason: text.exactOptional() }),
+    answer: paid,
+  },
+  "POST /api/v1/tills/{till}/payouts": {
+    summary: {
+      en: "Pay credit out in cash, where the till may",
+      fr: "Rendre du crédit en espèces, si la caisse y est autorisée",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.refund",
+    freshProof: "large-amounts",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ login: typedLogin, amount, reason: text }),
+    answer: paid,
+  },
+  "POST /api/v1/tills/{till}/deposits": {
+    summary: { en: "Pay in to the accountant", fr: "Verser au comptable" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject(amounts),
+    answer: tillView,
+  },
+  "POST /api/v1/tills/{till}/count": {
+    summary: {
+      en: "Count and close a till. `left`: cash that stays in it; the rest goes to the accountant",
+      fr: "Compter et fermer une caisse. `left` : les espèces qui y restent ; le reste va au comptable",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ ...amounts, left: amount.exactOptional() }),
+    answer: tillView,
+  },
+  "POST /api/v1/tills/{till}/receipts": {
+    summary: {
+      en: "Hand out a receipt, or mail it. Every other one is a duplicate",
+      fr: "Remettre un reçu, ou l'envoyer par e-mail. Tous les suivants sont des duplicatas",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ payment, mail: z.boolean().exactOptional() }),
+    answer: receipt,
+  },
+  "GET /api/v1/tills/{till}/receipts": {
+    summary: {
+      en: "Find a receipt of any age by its number",
+      fr: "Retrouver un reçu par son numéro, quel que soit son âge",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({ receipt: z.string().trim().min(1).max(100) }),
+    answer: z.object({ receipts: z.array(receiptLine) }),
+  },
+  "GET /api/v1/tills/{till}/lines": {
+    summary: {
+      en: "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
+      fr: "Les lignes d'une caisse, la dernière d'abord ; `closings` : seulement les comptages et les clôtures du jour, du mois et de l'année",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({
+      closings: z.stringbool().default(false),
+      before: payment.exactOptional(),
+      limit: count(1_000).default(100),
+    }),
+    answer: z.object({ lines: z.array(line), next: z.string().exactOptional() }),
+  },
+  "GET /api/v1/ledger/vat-rule": {
+    summary: {
+      en: "When VAT is due, and the rate of payments",
+      fr: "Quand la TVA est due, et le taux des paiements",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: vatRule,
+  },
+  "PUT /api/v1/ledger/vat-rule": {
+    summary: {
+      en: "Make VAT due with prints or with payments, from now on",
+      fr: "Rendre la TVA due à l'impression ou au paiement, dès maintenant",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject(vatRule.shape),
+    answer: vatRule,
+  },
+  "GET /api/v1/ledger/archive": {
+    summary: {
+      en: "The ledger of a year with a program that verifies it without Quoin",
+      fr: "Les comptes d'une année, avec un programme qui les vérifie sans Quoin",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
+    answer: z.any(),
+    file: true,
+  },
+});

@@ -1,0 +1,7 @@
+// Vouchers: made in batches, printed on sheets, redeemed once.
+import type { VouchersService } from "./service.ts";
+
+export { handlers } from "./handlers.ts";
+export type { VouchersService } from "./service.ts";
+
+export const start = (service: VouchersService): VouchersService => service;

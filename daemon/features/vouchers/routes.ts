@@ -1,0 +1,173 @@
+// Vouchers: batches, sheets to cut, and redeeming.
+import { z } from "zod";
+import { mostInBatch } from "../../domain/voucher.ts";
+import { dateOrders } from "../../runtime/sheets/cells.ts";
+import { voucherFields } from "./voucher-list.ts";
+import { ignored, refusedRow } from "../directories/routes/imports.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
+
+const params = z.object({ batch: z.string().max(64) });
+
+const batch = z
+  .object({
+    id: z.string(),
+    title: z.string(),
+    amount: moneyOut.exactOptional(),
+    count: z.int(),
+    used: z.int(),
+    /** Value of the cards that are not redeemed. */
+    open: moneyOut,
+    endsAt: time.exactOptional(),
+    madeAt: time,
+    by: z.string(),
+    imported: z.boolean(),
+    ended: z.boolean(),
+  })
+  .meta({ id: "VoucherBatch" });
+export type VoucherBatchView = z.output<typeof batch>;
+
+const code = z.string().trim().min(4).max(64);
+const redeemed = z.object({ balance: moneyOut, amount: moneyOut });
+
+const field = z.enum(voucherFields);
+export type VoucherFieldName = z.output<typeof field>;
+
+const listChoices = {
+  /** Contents of the columns, from the first, with commas between: `,code,amount,ends`. Absent: by the heads. */
+  columns: z
+    .string()
+    .max(1000)
+    .regex(new RegExp(`^(${voucherFields.join("|")})?(,(${voucherFields.join("|")})?)*$`))
+    .transform((names) => names.split(",").map((name) => field.safeParse(name).data))
+    .exactOptional(),
+  /** Order of day and month, for a list whose dates could be read in both ways. */
+  dates: z.enum(dateOrders).exactOptional(),
+};
+
+/** `problems`: the first thousand refused rows, each with its reason. */
+const leftOut = { problems: z.array(refusedRow), refusedInAll: z.int(), ignored };
+
+const listPreview = z
+  .object({
+    columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
+    count: z.int(),
+    total: moneyOut,
+    /** Cards by value and last day; the first fifty kinds. */
+    kinds: z.array(z.object({ amount: moneyOut, ends: z.string().exactOptional(), count: z.int() })),
+    ...leftOut,
+  })
+  .meta({ id: "VoucherListPreview" });
+export type VoucherListPreview = z.output<typeof listPreview>;
+
+export const routes = defineRoutes({
+  "GET /api/v1/vouchers": {
+    summary: { en: "Batches of vouchers, the last first", fr: "Les séries de bons, la dernière d'abord" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ batches: z.array(batch) }),
+  },
+  "POST /api/v1/vouchers": {
+    summary: { en: "Make a batch of vouchers", fr: "Créer une série de bons" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    body: z.strictObject({
+      /** Purpose; it is printed on the cards. */
+      title: text,
+      amount,
+      count: z.int().min(1).max(mostInBatch),
+      endsAt: time.exactOptional(),
+    }),
+    answer: z.object({ batch, codes: z.array(z.string()) }),
+  },
+  "POST /api/v1/vouchers/preview": {
+    summary: {
+      en: "Read a list of cards and say what it would bring, with its sums. Changes nothing",
+      fr: "Lire une liste de cartes et dire ce qu'elle apporterait, avec ses sommes. Ne change rien",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject(listChoices),
+    document: ["application/octet-stream"],
+    answer: listPreview,
+  },
+  "POST /api/v1/vouchers/file": {
+    summary: {
+      en: "Take over cards from a list with their numbers, values and ends, such as PaperCut's",
+      fr: "Reprendre des cartes d'une liste avec leurs numéros, valeurs et fins, comme celle de PaperCut",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query: z.strictObject({ title: text.exactOptional(), ...listChoices }),
+    document: ["application/octet-stream"],
+    answer: z.object({ batch, refused: z.array(z.int()), ...leftOut }),
+  },
+  "GET /api/v1/vouchers/{batch}/sheets": {
+    summary: {
+      en: "The cards of a batch as PDF, to print and cut",
+      fr: "Les bons d'une série en PDF, à imprimer et découper",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.any(),
+    file: true,
+  },
+  "DELETE /api/v1/vouchers/{batch}": {
+    summary: {
+      en: "End a batch: its cards are worth nothing any more",
+      fr: "Mettre fin à une série : ses bons ne valent plus rien",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: batch,
+  },
+  "POST /api/v1/users/{login}/vouchers": {
+    summary: { en: "Redeem a voucher for somebody", fr: "Utiliser un bon pour une personne" },
+    subject: "people",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params: z.object({ login: typedLogin }),
+    body: z.strictObject({ code }),
+    answer: redeemed,
+  },
+  "POST /api/v1/me/vouchers": {
+    summary: { en: "Redeem a voucher", fr: "Utiliser un bon" },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    body: z.strictObject({ code }),
+    answer: redeemed,
+  },
+});

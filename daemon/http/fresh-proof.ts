@@ -1,0 +1,23 @@
+// Enforces the `freshProof` key of routes: a page that was left open must not be enough for a large act.
+import type { Core } from "../core.ts";
+import type { SessionChecks } from "./browsers.ts";
+import type { Call, Endpoint } from "./handler.ts";
+import type { BrowserSession } from "../domain/user.ts";
+import { type Refusal, refuse } from "../domain/refusal.ts";
+import type { Route } from "./route.ts";
+
+/** The largest amount that a signed-in operator may move without a fresh proof, in ten-thousandths. */
+const maxWithoutProof = 50 * 10_000;
+
+/** Refuses a request that needs a fresh proof and lacks one. Requests of programs have no session, and pass. */
+export async function refuseWithoutProof(
+  core: Core,
+  { proofs }: Pick<SessionChecks, "proofs">,
+  { amount, needsFreshProof }: Endpoint,
+  call: Call<Route> & { readonly session?: BrowserSession },
+): Promise<Refusal | undefined> {
+  if (!call.session || proofs.isRecent(call.session)) return undefined;
+  if (needsFreshProof?.(core, call)) return refuse("proof-needed");
+  const isLarge = amount !== undefined && Math.abs(await amount(core, call)) > maxWithoutProof;
+  return isLarge ? refuse("proof-needed", { most: maxWithoutProof }) : undefined;
+}

@@ -1,0 +1,33 @@
+// What the HTTP server needs of the features. `daemon/features.ts` puts it together.
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Language } from "../words/index.ts";
+import type { HandlerTable } from "./handler.ts";
+import type { SessionChecks } from "./browsers.ts";
+import type { Route } from "./route.ts";
+
+export type LanguageOfRequest = (request: FastifyRequest) => Language;
+
+export interface WebApp {
+  readonly routes: Readonly<Record<string, Route>>;
+  readonly handlers: HandlerTable;
+  readonly sessions: SessionChecks;
+  readonly probes: Probes;
+  /** Tells whether a host name is one of this box's own. */
+  isOwnName(name: string): boolean;
+  /** Tells whether the box is not set up yet: it is unclaimed and has no users. */
+  isNew(): boolean;
+  /** Calls `changed` when the condition of a printer changes. Returns the function that unsubscribes. */
+  followPrinters(changed: () => void): () => void;
+  /** Tells whether a request may come from a page of another site, such as a payment provider's. */
+  takesForeignOrigin(request: FastifyRequest): boolean;
+  /** Adds the addresses that are not part of the contract, such as installers and providers' callbacks. */
+  addOtherAddresses(server: FastifyInstance, languageFor: LanguageOfRequest): void;
+}
+
+export interface Probes {
+  isReady(): Promise<boolean>;
+  /** In Prometheus' text format. */
+  metrics(): Promise<string>;
+  /** The HTML of the first page, for a checkout whose pages are not built. */
+  plainHome(language: Language): Promise<string>;
+}

@@ -1,0 +1,110 @@
+// Tests payments at a box that does not vote: a voter orders them, believes the notification, and asks the provider.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { paymentsThrough, servePayments } from "../../../../daemon/features/payments/remote-payments.ts";
+import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
+import { StoreUnavailable } from "../../../../cluster/index.ts";
+import { until } from "../../../cluster/until.ts";
+import { fakePaymentBooks } from "../../../fakes/api-books.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { startStripe, stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
+import { testHttpClient } from "../../../fakes/http-client.ts";
+
+const by = { kind: "operator", name: "test" } as const;
+const amelie = "u-amelie" as UserId;
+const contract = "cards" as ContractName;
+
+type Voters = Parameters<typeof paymentsThrough>[0];
+type Handler = Parameters<Parameters<typeof servePayments>[0]["serve"]>[1];
+
+test("an observer has no secrets: a voter begins the payment and credits what the observer heard", async (t) => {
+  await using stripe = await startStripe();
+  const voter = fakeBox();
+  const { accounting, secrets, clock, random, log } = voter.deps;
+  voter.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
+  const sealed = { key: secrets.seal(stripeKey), endpoint: secrets.seal(stripeEndpoint) };
+  const cards = {
+    name: contract,
+    provider: "stripe",
+    fields: { address: stripe.address },
+    mode: "live",
+    offered: true,
+  } as const;
+  voter.world.must({ name: "set-payment-contract", by, contract: cards, secrets: sealed });
+
+  let handler: Handler | undefined;
+  const payments = voter.deps.payments as OnlinePayments;
+  servePayments({ serve: (_path, handle) => void (handler = handle) }, payments);
+  let isLinked = true;
+  const call = async (_node: string, _path: string, { body }: { body?: object } = {}) => {
+    if (!isLinked) throw new StoreUnavailable("no link");
+    const sent = async function* () {
+      yield Buffer.from(JSON.stringify(body));
+    };
+    const answer = await handler?.({ node: "observer", body: sent() } as unknown as Parameters<Handler>[0]);
+    return { json: async () => JSON.parse(JSON.stringify(answer?.body)) };
+  };
+  const data = await mkdtemp(join(tmpdir(), "quoin-observer-"));
+  t.after(() => rm(data, { recursive: true, force: true }));
+  const observer = new OnlinePayments({
+    clock,
+    random,
+    log,
+    data,
+    box: "observer" as BoxId,
+    config: { currency: "EUR" },
+    http: testHttpClient(),
+    accounting: {
+      propose: () => assert.fail("only the voter decides"),
+      ask: ((query: { name: string }) =>
+        query.name === "box"
+          ? { role: "observer" }
+          : query.name === "payment-secrets"
+            ? assert.fail("an observer has no secrets")
+            : accounting.ask(query as never)) as typeof accounting.ask,
+    },
+    secrets,
+    books: fakePaymentBooks(voter.world),
+  });
+  // The test works off by itself, and its timer would write the same note at the same time.
+  await observer
+    .start(paymentsThrough({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] }))
+    .stop();
+
+  const order = {
+    user: amelie,
+    contract,
+    amount: money(100_000),
+    origin: "http://quoin.local",
+    notified: "http://quoin.local",
+  };
+  const begun = await observer.act("begin", { ...order, purpose: "Crédit", language: "fr" });
+  assert.ok(!isRefusal(begun), JSON.stringify(begun));
+  const payment = stripe.payments[0] ?? assert.fail("nobody pays");
+  payment.end = "paid";
+
+  isLinked = false;
+  const { query = "", headers, body = "" } = stripe.event(payment);
+  const notification = { query, body, signature: headers["stripe-signature"] ?? "" };
+  assert.equal(await observer.receive(contract, notification), "heard", "kept while no voter is near");
+  const balance = (): number => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0;
+  assert.equal(balance(), 0);
+  isLinked = true;
+  await until("the voter to credit what the observer kept", async () => {
+    await observer.workOff();
+    return balance() === 100_000;
+  });
+});

@@ -1,0 +1,121 @@
+// Tests signing in at an observer: a voter checks the password, the second factor and what a sign-in service answered, and opens the session that
+// all boxes believe.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ProviderName, UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import {
+  checkAnswerThere,
+  type SignInProof,
+  serveSignIn,
+  signInThere,
+} from "../../../../daemon/features/sign-in/remote-sign-in.ts";
+import { codeAt, fromBase32, periodAt } from "../../../../daemon/features/sign-in/totp.ts";
+import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import { startCasServer } from "../../../fakes/cas-server.ts";
+
+const by = { kind: "operator", name: "test" } as const;
+const amelie = "u-amelie" as UserId;
+const password = "a long enough secret";
+
+type Voters = Parameters<typeof signInThere>[0];
+
+/** Calls that reach the voter as they would over the network. */
+function reaching(voter: FakeBox): Voters {
+  type Handler = Parameters<Parameters<typeof serveSignIn>[0]["serve"]>[1];
+  const handlers = new Map<string, Handler>();
+  serveSignIn({ serve: (path, handler) => void handlers.set(path, handler) }, voter.deps);
+  const call = async (_node: string, path: string, { body }: { body?: object } = {}) => {
+    const sent = async function* () {
+      yield Buffer.from(JSON.stringify(body));
+    };
+    const answer = await handlers.get(path)?.({
+      node: "observer",
+      body: sent(),
+    } as unknown as Parameters<Handler>[0]);
+    return { json: async () => JSON.parse(JSON.stringify(answer?.body)) };
+  };
+  return { peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] };
+}
+
+async function voter(): Promise<FakeBox> {
+  const box = fakeBox();
+  box.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
+  box.world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { password: await box.deps.secrets.hashSecret(password) },
+  });
+  return box;
+}
+
+let sessions = 0;
+async function outcome(voters: Voters, proof: SignInProof): Promise<string> {
+  const session = { hash: `session-${sessions++}`, address: "192.0.2.9", agent: "test" };
+  const answer = await signInThere(voters, { login: "amelie", ...proof, session });
+  return isRefusal(answer) ? answer.refused : session.hash;
+}
+
+test("a password and the code after it are checked by the voter, and the code counts once", async () => {
+  const box = await voter();
+  const voters = reaching(box);
+  assert.equal(await outcome(voters, { password: "wrong" }), "sign-in-failed");
+  const id = await outcome(voters, { password });
+  const session = box.deps.accounting.ask({ name: "session", id });
+  assert.deepEqual([session?.user, session?.onlyAt], [amelie, undefined], "believed by all boxes");
+  const { secret } = box.deps.secondFactors.draw({ login: "amelie" }, "box");
+  const code = (periods: number): string =>
+    codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+  const user = box.deps.accounting.ask({ name: "user", id: amelie });
+  assert.ok(user && !isRefusal(await box.deps.secondFactors.set(user, by, { secret, code: code(0) })));
+  assert.equal(await outcome(voters, { password }), "second-factor-needed");
+  const next = code(1);
+  assert.match(await outcome(voters, { password, code: next }), /^session-/);
+  assert.equal(await outcome(voters, { password, code: next }), "code-wrong");
+});
+
+test("a service's answer that an observer received is checked and spent by the voter", async (t) => {
+  const box = await voter();
+  const voters = reaching(box);
+  const cas = await startCasServer({ amelie: {} });
+  t.after(() => cas.close());
+  const provider = "cas" as ProviderName;
+  box.world.must({
+    name: "set-provider",
+    by,
+    provider: { name: provider, kind: "cas", address: cas.address, offered: true },
+  });
+  const origin = "http://localhost:1";
+  const token = "token of the browser";
+  const proof = "proof behind the address";
+  const page = await box.deps.providers.begin(provider, { purpose: "portal", token, origin });
+  assert.ok(!isRefusal(page));
+  const { headers } = await fetch(page, {
+    method: "POST",
+    body: new URLSearchParams({ username: "amelie" }),
+    redirect: "manual",
+  });
+  const answer = {
+    provider,
+    origin,
+    proof: box.deps.secrets.tokenHash(proof),
+    query: new URL(headers.get("location") ?? "").search.slice(1),
+    form: {},
+  };
+  assert.equal(await outcome(voters, { token, proof }), "sign-in-over", "before the answer");
+  assert.deepEqual(await checkAnswerThere(voters, answer), { done: true });
+  assert.deepEqual(await checkAnswerThere(voters, answer), { refused: "sign-in-over" });
+  assert.equal(await outcome(voters, { token: "another browser's", proof }), "sign-in-over");
+  assert.equal(await outcome(voters, { token }), "sign-in-over", "another browser brought the answer");
+  const session = box.deps.accounting.ask({ name: "session", id: await outcome(voters, { token, proof }) });
+  assert.deepEqual([session?.user, session?.provider, session?.onlyAt], [amelie, provider, undefined]);
+  assert.equal(await outcome(voters, { token, proof }), "sign-in-over", "used once");
+});
