@@ -1,7 +1,7 @@
 // Commands `debt`: lists the debts of guests and of people who left, and ends them.
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "./money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 
 export const debtCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

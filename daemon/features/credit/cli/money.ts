@@ -1,10 +1,9 @@
 // Commands that book money on one account, such as `topup` and `adjust`. Each run is one act under one key, however often it has to be sent.
 import type { RouteName } from "../../../contract.ts";
-import type { Money } from "../../../domain/money.ts";
 import type { MovementWith } from "../../../domain/movement.ts";
-import { clearAmounts, readAmount } from "../../../words/format.ts";
 import { type Key, type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 
 interface ManualCommand {
   readonly command: string;
@@ -74,15 +73,3 @@ export const withReason = (y: Cli, language: Language) =>
       describe: say(language, "cli.option.reason"),
     })
     .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") });
-
-/** "5.00" or "5,00 €". What is no amount, or could be two, is asked for again. */
-export function amountOf({ language }: Pick<Context, "language">, text: string): Money {
-  const amount = readAmount(text);
-  if (amount !== undefined) return amount;
-  const clear = clearAmounts(language, text);
-  throw new Usage(
-    clear
-      ? say(language, "cli.usage.amount.unclear", { text, ...clear })
-      : say(language, "cli.usage.amount", { text }),
-  );
-}

@@ -4,7 +4,7 @@ import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
 import { documentIn } from "./import.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { untilOf } from "../../../cli/until.ts";
 
 export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>

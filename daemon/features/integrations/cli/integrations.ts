@@ -7,7 +7,7 @@ import { webhookTopics } from "../../../domain/webhook.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";
 

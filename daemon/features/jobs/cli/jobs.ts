@@ -9,7 +9,7 @@ import { fill } from "../../../words/say.ts";
 import { BoxUnreachable } from "../../../cli/client.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { jobLabel } from "../../printers/cli/labels.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { narrowed, narrowing } from "../../../cli/narrowing.ts";
 import { type Align, facts, table } from "../../../cli/table.ts";
 

@@ -6,7 +6,7 @@ import { money } from "../../../domain/money.ts";
 import { functions } from "../../../domain/right.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 
 export const limitCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -2,7 +2,7 @@
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 
 const withReason = (y: Cli, language: Language) =>

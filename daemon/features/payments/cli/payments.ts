@@ -5,7 +5,7 @@ import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
 import { leftOutLines } from "../../directories/cli/import.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { findingVerbs } from "./payment-findings.ts";
 import { table } from "../../../cli/table.ts";
 

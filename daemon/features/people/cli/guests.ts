@@ -2,7 +2,7 @@
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { facts, table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";
 

@@ -7,7 +7,7 @@ import { formatPercent } from "../../../words/format.ts";
 import { locales } from "../../../words/say.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { formatOptionPrices, parseOptionPrices } from "./print-options.ts";
 import { table } from "../../../cli/table.ts";
 

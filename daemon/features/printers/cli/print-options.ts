@@ -5,7 +5,7 @@ import { defined } from "../../../domain/defined.ts";
 import { say } from "../../../words/index.ts";
 import { type Context, Usage } from "../../../cli/context.ts";
 import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 
 function parsePairs(
   { language }: Context,

@@ -1,7 +1,7 @@
 // Commands `sim`: cards and keys for simulated readers and pads, where the settings have any.
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 
 export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("sim", say(language, "cli.help.sim"), (sim) =>

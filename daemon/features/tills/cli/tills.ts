@@ -7,7 +7,7 @@ import { type Money, money } from "../../../domain/money.ts";
 import { payForms } from "../../../domain/till.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 
 export const tillCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -5,7 +5,7 @@ import { dateOrders } from "../../../runtime/sheets/cells.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { documentIn, leftOutLines } from "../../directories/cli/import.ts";
-import { amountOf } from "../../credit/cli/money.ts";
+import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";
 
