@@ -13,6 +13,7 @@ import { mayKeepColor } from "../../printing/jobs/colors.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import type { JobsContext } from "./service.ts";
+import { printerName, titleOf } from "../../http/printer-titles.ts";
 
 /** The cheapest first, of those that print it now and as it is; where it cannot come out last, each with why. */
 export function printersForJob(
@@ -81,27 +82,6 @@ function ruledAt(
       : {}),
   };
 }
-
-/** Name of a printer for people, where it has one. */
-export function titleOf(
-  { accounting }: Pick<JobsContext, "accounting">,
-  printer: PrinterName,
-): { title?: string } {
-  const { title } = accounting.ask({ name: "printer", printer }) ?? {};
-  return title === undefined ? {} : { title };
-}
-
-/** Name of a printer in sentences. */
-export const printerName = (deps: Pick<JobsContext, "accounting">, printer: PrinterName): string =>
-  titleOf(deps, printer).title ?? printer;
-
-/** Names of printers that people read, by those of their addresses; without those that have no other. */
-export const printerTitles = ({ accounting }: Pick<JobsContext, "accounting">): Record<string, string> =>
-  Object.fromEntries(
-    accounting
-      .ask({ name: "printers" })
-      .flatMap(({ name, title }) => (title === undefined ? [] : [[name, title]])),
-  );
 
 /** Order of the printers: a user who only presses the button gets the document's colours and paper. */
 function hindrance({ price, state, missing, otherwise }: JobPlace): number {

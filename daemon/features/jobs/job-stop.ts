@@ -9,7 +9,7 @@ import { isFault } from "../../runtime/faults.ts";
 import type { Language } from "../../words/index.ts";
 import { stoppedSentence } from "../../words/stopped.ts";
 import type { StoppedView } from "../../http/schemas/shapes.ts";
-import { printerName } from "./job-printers.ts";
+import { printerName } from "../../http/printer-titles.ts";
 import type { JobsContext } from "./service.ts";
 
 /** Stops a job that is being printed, and answers what came out, what was charged, and a sentence about it. */

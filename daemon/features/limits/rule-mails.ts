@@ -5,7 +5,7 @@ import type { Rule } from "../../domain/rule.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { formatMoney } from "../../words/format.ts";
 import { languageOf, say } from "../../words/index.ts";
-import { printerName } from "../jobs/job-printers.ts";
+import { printerName } from "../../http/printer-titles.ts";
 import type { LimitsContext } from "./service.ts";
 
 /** Releases whose mails were sent, so that a later change of their job sends none again. */

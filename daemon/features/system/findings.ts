@@ -19,7 +19,7 @@ import { supplyName } from "../../words/supplies.ts";
 import { mistakeFindings } from "../credit/handlers/book-mistakes.ts";
 import type { FindingView } from "./routes/status.ts";
 import { listOverruns } from "../printers/handlers/drivers.ts";
-import { printerName, printerTitles } from "../jobs/job-printers.ts";
+import { printerName, printerTitles } from "../../http/printer-titles.ts";
 import { problemSentence } from "../directories/handlers/sources.ts";
 import { unexplainedAnywhere } from "../printers/unexplained.ts";
 import type { DeviceCondition } from "../terminals/terminal-access.ts";

@@ -9,8 +9,7 @@ import { noticeEvents } from "../../domain/message.ts";
 import { leftOuts } from "../../domain/printing.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";
 import { priceLine } from "./price-line.ts";
-import { optionName } from "../../features/printers/routes/print-options.ts";
-import { moneyOut, time } from "./shapes.ts";
+import { moneyOut, optionName, time } from "./shapes.ts";
 
 const yes = z.literal(true).exactOptional();
 const words = z.string().exactOptional();

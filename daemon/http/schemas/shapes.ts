@@ -12,6 +12,7 @@ import {
 import { loginOf, longestLogin, longestName } from "../../domain/login.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { note } from "../route.ts";
+import { optionNames } from "../../domain/option-choices.ts";
 
 /** Longer than any real name or reason, short enough for one line of a report. */
 export const longestText = 200;
@@ -151,3 +152,5 @@ export const stopped = z
 export type StoppedView = z.output<typeof stopped>;
 
 export const done = z.object({ done: z.literal(true) });
+
+export const optionName = z.enum(optionNames);

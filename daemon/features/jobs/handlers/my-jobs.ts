@@ -27,7 +27,8 @@ import { fieldView } from "./job-fields.ts";
 import { isOnSite } from "../../../http/on-site.ts";
 import { changeJobOptions, listJobOptions } from "../print-options.ts";
 import { isShownNow } from "../../terminals/presence-code.ts";
-import { missingOf, printersForJob, printerName, standsStill, stateOf } from "../job-printers.ts";
+import { missingOf, printersForJob, standsStill, stateOf } from "../job-printers.ts";
+import { printerName } from "../../../http/printer-titles.ts";
 import type { JobsContext } from "../service.ts";
 
 export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {

@@ -1,10 +1,8 @@
 // Print options in the API: what a printer has, what a job or a queue's defaults choose, and what they cost.
 import { z } from "zod";
 import { finishKinds } from "../../../domain/finishes.ts";
-import { optionNames } from "../../../domain/option-choices.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
-
-export const optionName = z.enum(optionNames);
+import { optionName } from "../../../http/schemas/shapes.ts";
 const optionValue = z.string().refine(isOptionName);
 
 /** Values by option, as IPP's keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. `auto`, or `none` for a finish, removes one. */

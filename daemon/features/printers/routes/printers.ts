@@ -3,9 +3,17 @@ import { z } from "zod";
 import { codeMakes } from "../../../domain/accounting-code.ts";
 import { paperStates } from "../../../domain/paper-level.ts";
 import { hours } from "../../limits/routes/limits.ts";
-import { loadedTray, optionName } from "./print-options.ts";
+import { loadedTray } from "./print-options.ts";
+import {
+  done,
+  moneyOut,
+  optionName,
+  priceName,
+  printerName,
+  time,
+  version,
+} from "../../../http/schemas/shapes.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
-import { done, moneyOut, priceName, printerName, time, version } from "../../../http/schemas/shapes.ts";
 
 /** Toner, ink, a drum, a waste box, as the printer tells of it. `level`: percent; absent where it does not say. `some`: not empty. */
 const supply = z.object({

@@ -7,7 +7,7 @@ import { permissionsOf } from "../../../domain/permissions.ts";
 import type { sessionRoutes, SessionView } from "../routes/session.ts";
 import { type Browser, csrfOf, needsSecondFactor } from "../../../http/browsers.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { printerTitles } from "../../jobs/job-printers.ts";
+import { printerTitles } from "../../../http/printer-titles.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
 import type { SignInContext } from "../service.ts";
 

@@ -5,7 +5,7 @@ import { pageAddress, printAddress } from "../../../runtime/addresses.ts";
 import type { KioskScreen, KioskView, kioskRoutes } from "../routes/kiosk.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { printerTitles, titleOf } from "../../jobs/job-printers.ts";
+import { printerTitles, titleOf } from "../../../http/printer-titles.ts";
 import { presenceCode } from "../presence-code.ts";
 import type { TerminalsContext } from "../service.ts";
 
