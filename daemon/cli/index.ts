@@ -28,7 +28,7 @@ import { grantCommands } from "../features/credit/cli/grants.ts";
 import { limitCommands } from "../features/limits/cli/limits.ts";
 import { ruleCommands } from "../features/limits/cli/rules.ts";
 import { ledgerCommands } from "../features/credit/cli/ledger.ts";
-import { moneyCommands } from "../features/credit/cli/money.ts";
+import { moneyCommands } from "../features/credit/cli/top-ups.ts";
 import { copierCommands } from "../features/copiers/cli/copiers.ts";
 import { scanCommands } from "../features/scans/cli/scans.ts";
 import { nightlyBackupCommand } from "../features/backup/cli/nightly-backup.ts";

@@ -8,6 +8,7 @@ import { ledgerHandlers } from "./handlers/ledger.ts";
 import { receiptHandlers } from "./handlers/receipts.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
+import { topUpHandlers } from "./handlers/top-ups.ts";
 
 export const handlers: Handlers<typeof routes> = {
   ...bookMistakeHandlers,
@@ -17,4 +18,5 @@ export const handlers: Handlers<typeof routes> = {
   ...grantHandlers,
   ...ledgerHandlers,
   ...receiptHandlers,
+  ...topUpHandlers,
 };

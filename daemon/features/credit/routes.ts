@@ -6,6 +6,7 @@ import { givenBackRoutes } from "./routes/given-back.ts";
 import { grantRoutes } from "./routes/grants.ts";
 import { ledgerRoutes } from "./routes/ledger.ts";
 import { receiptRoutes } from "./routes/receipts.ts";
+import { topUpRoutes } from "./routes/top-ups.ts";
 
 export const routes = {
   ...bookMistakeRoutes,
@@ -15,4 +16,5 @@ export const routes = {
   ...grantRoutes,
   ...ledgerRoutes,
   ...receiptRoutes,
+  ...topUpRoutes,
 };

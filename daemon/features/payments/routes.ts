@@ -4,7 +4,7 @@ import { trialResults } from "../../domain/contract-trial.ts";
 import { type ContractName, namePattern } from "../../domain/ids.ts";
 import { differenceKinds, paymentModes, paymentStates } from "../../domain/payment.ts";
 import { paymentFindingKinds } from "../../domain/payment-finding.ts";
-import { refusedRow } from "../directories/routes/imports.ts";
+import { refusedRow } from "../../http/schemas/list-files.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { amount, count, done, login, moneyOut, text, time, version } from "../../http/schemas/shapes.ts";
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { mostInBatch } from "../../domain/voucher.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { voucherFields } from "./voucher-list.ts";
-import { ignored, refusedRow } from "../directories/routes/imports.ts";
+import { ignored, refusedRow } from "../../http/schemas/list-files.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 

@@ -4,7 +4,7 @@ import { spans } from "../../../domain/calendar.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { withReason } from "./money.ts";
+import { withReason } from "./top-ups.ts";
 import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 

@@ -1,11 +1,11 @@
 // Command `import`: users from a list, as a spreadsheet saves it; the last lists, and one of them taken back.
-import { readFile } from "node:fs/promises";
 import { type Span, spans } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type AccountUnit, accountUnits } from "../import/shared-accounts.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { table } from "../../../cli/table.ts";
+import { documentIn, leftOutLines } from "../../../cli/list-files.ts";
 
 /** Adds the command `import` to the parser. */
 export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -120,22 +120,6 @@ async function importAccounts(
     ],
   };
 }
-
-/** Names the columns and the rows of a list that were left out. */
-export const leftOutLines = (
-  language: Language,
-  ignored: readonly string[],
-  rows: readonly { row: number; why: string }[],
-): string[] => [
-  ...(ignored.length === 0 ? [] : [say(language, "import.ignored", { columns: ignored.join(", ") })]),
-  ...rows.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
-];
-
-/** Reads a file named on the command line; one that cannot be read is a usage error. */
-export const documentIn = ({ language }: Context, file: string) =>
-  readFile(file).catch(() => {
-    throw new Usage(say(language, "cli.usage.file", { file }));
-  });
 
 async function past(context: Context): Promise<Output> {
   const { client, language } = context;

@@ -3,7 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { documentIn } from "./import.ts";
+import { documentIn } from "../../../cli/list-files.ts";
 import { amountOf } from "../../../cli/amounts.ts";
 import { untilOf } from "../../../cli/until.ts";
 

@@ -6,25 +6,10 @@ import { accountFields, accountUnits } from "../import/shared-accounts.ts";
 import { priceFields } from "../../printers/price-list.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { ignored, refusedRow } from "../../../http/schemas/list-files.ts";
 
 const field = z.enum(importFields);
 export type ImportFieldName = z.output<typeof field>;
-
-export const refusedRow = z.object({
-  /** Row number in the spreadsheet. */
-  row: z.int(),
-  /** A sentence. */
-  why: z.string(),
-});
-
-export const ignored = z
-  .array(z.string())
-  .meta(
-    note(
-      "Filled columns that are left aside, by head or number",
-      "Colonnes remplies qui sont ignorées, par en-tête ou numéro",
-    ),
-  );
 
 const credit = z
   .object({ listed: moneyOut, before: moneyOut, after: moneyOut })

@@ -1,7 +1,8 @@
 // A new school year: new classes, leavers, credit and a quota in one act.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { importPreview, importQuery, refusedRow } from "./imports.ts";
+import { importPreview, importQuery } from "./imports.ts";
+import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
 import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
 

@@ -4,7 +4,7 @@ import type { ContractTrialView, StatementComparison } from "../routes.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { leftOutLines } from "../../directories/cli/import.ts";
+import { leftOutLines } from "../../../cli/list-files.ts";
 import { amountOf } from "../../../cli/amounts.ts";
 import { findingVerbs } from "./payment-findings.ts";
 import { table } from "../../../cli/table.ts";

@@ -1,4 +1,4 @@
-// Users: adding, changing, closing; their credentials; their credit.
+// Users: adding, changing, closing; their credentials.
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
@@ -16,7 +16,6 @@ import { personalUri } from "../../printers/handlers/my-addresses.ts";
 import { endSessions } from "../../sign-in/handlers/session.ts";
 import { noSuchUser, withAnybody, withUser } from "../../../http/find-user.ts";
 import type { PeopleContext } from "../service.ts";
-import { creditOf } from "../../../http/approvals/act-size.ts";
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (deps, { body, by, me }) => {
@@ -144,38 +143,6 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       if (!isRefusal(outcome)) await endSessions(deps, user, by);
       return viewed(deps, outcome);
     }),
-
-  "POST /api/v1/users/{login}/top-ups": {
-    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
-    amount: (_, { body }) => body.amount,
-    handle: (deps, { params, body, by, id }) =>
-      withUser(deps, params.login, (user) =>
-        deps.accounting.propose({
-          name: "top-up",
-          by,
-          id,
-          user: user.id,
-          amount: body.amount,
-          reason: body.reason,
-        }),
-      ),
-  },
-
-  "POST /api/v1/users/{login}/adjustments": {
-    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
-    amount: (_, { body }) => body.amount,
-    handle: (deps, { params, body, by, id }) =>
-      withAnybody(deps, params.login, (user) =>
-        deps.accounting.propose({
-          name: "adjust",
-          by,
-          id,
-          user: user.id,
-          amount: body.amount,
-          reason: body.reason,
-        }),
-      ),
-  },
 
   "POST /api/v1/users/{login}/queue-tokens": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {

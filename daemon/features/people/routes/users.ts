@@ -1,10 +1,10 @@
-// Users, their credentials, and their credit.
+// Users and their credentials.
 import { z } from "zod";
 import { roles as roleNames } from "../../../domain/user.ts";
 import { peopleColumns } from "../../../state/people-index.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { creditParts } from "../../credit/routes/grants.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes } from "../../../http/route.ts";
 import {
   amount,
   byUnit,
@@ -285,41 +285,6 @@ export const userRoutes = defineRoutes({
     params,
     body: z.strictObject({ password: z.string().min(8).max(256) }),
     answer: userView,
-  },
-  "POST /api/v1/users/{login}/top-ups": {
-    summary: { en: "Add credit", fr: "Recréditer" },
-    subject: "people",
-    who: "operator",
-    permission: "money.add",
-    freshProof: "large-amounts",
-    approval: "when-large",
-    repeat: "by-key",
-    params,
-    body: z.strictObject({ amount, reason: text }),
-    answer: z.object({
-      balance: moneyOut,
-      alone: z
-        .literal(true)
-        .optional()
-        .meta(
-          note(
-            "The box is cut off: it tells the balance as far as it knows, and books it when it is linked again",
-            "Le boîtier est isolé : il dit le solde tel qu'il le connaît, et le reportera une fois relié",
-          ),
-        ),
-    }),
-  },
-  "POST /api/v1/users/{login}/adjustments": {
-    summary: { en: "Correct credit, up or down", fr: "Corriger le crédit, en plus ou en moins" },
-    subject: "people",
-    who: "operator",
-    permission: "money.correct",
-    freshProof: "large-amounts",
-    approval: "when-large",
-    repeat: "by-key",
-    params,
-    body: z.strictObject({ amount, reason: text }),
-    answer: z.object({ balance: moneyOut }),
   },
   "POST /api/v1/users/{login}/queue-tokens": {
     summary: {

@@ -4,7 +4,7 @@ import { money } from "../../../domain/money.ts";
 import { dateOrders } from "../../../runtime/sheets/cells.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { documentIn, leftOutLines } from "../../directories/cli/import.ts";
+import { documentIn, leftOutLines } from "../../../cli/list-files.ts";
 import { amountOf } from "../../../cli/amounts.ts";
 import { table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";

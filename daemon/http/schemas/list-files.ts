@@ -1,0 +1,19 @@
+// Parts of the answer to an uploaded list: the rows and columns that were left out.
+import { z } from "zod";
+import { note } from "../route.ts";
+
+export const refusedRow = z.object({
+  /** Row number in the spreadsheet. */
+  row: z.int(),
+  /** A sentence. */
+  why: z.string(),
+});
+
+export const ignored = z
+  .array(z.string())
+  .meta(
+    note(
+      "Filled columns that are left aside, by head or number",
+      "Colonnes remplies qui sont ignorées, par en-tête ou numéro",
+    ),
+  );
