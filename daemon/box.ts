@@ -68,7 +68,7 @@ import { Reading } from "./books/reading.ts";
 import { Mailer } from "./runtime/mail/mailer.ts";
 import type { StartupCore } from "./core.ts";
 import { createLedgerReader } from "./books/ledger-reader.ts";
-import { createCatchUp } from "./http/catch-up.ts";
+import { createCatchUp } from "./runtime/catch-up.ts";
 import { errorMessage } from "./domain/error-message.ts";
 
 export interface BoxOptions extends Flags {

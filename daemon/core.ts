@@ -16,7 +16,7 @@ import type { Mailer } from "./runtime/mail/mailer.ts";
 import type { BoxRole } from "./domain/box.ts";
 import type { Guard } from "./runtime/outgoing/guard.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
-import type { CatchUp } from "./http/catch-up.ts";
+import type { CatchUp } from "./runtime/catch-up.ts";
 
 /** The part of a box that handlers get with each request, besides the service of their own feature. */
 export interface Core {

@@ -1,9 +1,9 @@
 // Prepares a box's connections to others: the guard of addresses, the HTTP client, and the site's certificate authorities.
-import { parseCertificates } from "../config/index.ts";
+import { type Config, parseCertificates } from "../config/index.ts";
 import type { Accounting } from "./accounting.ts";
 import { createHttpClient, type HttpClient } from "./runtime/outgoing/http-client.ts";
 import { setSiteAuthorities } from "./runtime/outgoing/site-authorities.ts";
-import { type Guard, guardOf } from "./runtime/outgoing/guard.ts";
+import { Guard, type HostAndPort } from "./runtime/outgoing/guard.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { BoxSettings } from "./settings.ts";
 
@@ -29,4 +29,29 @@ export function openOutgoing({ accounting, settings, clock }: OutgoingParts): {
     guard,
     http: createHttpClient({ clock, settings: () => config.network, closedAt: (port) => guard.atWeb(port) }),
   };
+}
+
+const placeOf = (address: string): HostAndPort => {
+  const { hostname, port } = new URL(`http://${address}`);
+  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) };
+};
+
+interface GuardParts {
+  readonly accounting: Pick<Accounting, "ask">;
+  readonly config: Pick<Config, "listen" | "cluster" | "printers">;
+}
+
+/** Builds the guard from ledger and settings; listeners whose ports are chosen as they open are added then. */
+function guardOf({ accounting, config: { listen, cluster, printers } }: GuardParts): Guard {
+  const boxes = (): HostAndPort[] =>
+    accounting.ask({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
+  const guard = new Guard(boxes, printers.ports);
+  guard.listens([
+    listen.lpd?.port,
+    listen.raw?.port,
+    cluster.listen.port,
+    cluster.etcdPeers.port,
+    cluster.etcdClient,
+  ]);
+  return guard;
 }

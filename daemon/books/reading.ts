@@ -2,7 +2,8 @@
 // card at a reader. The thread, some 20 MB, ends when it is idle.
 import { Worker } from "node:worker_threads";
 import type { Clock } from "../runtime/clock.ts";
-import { Fault, type FaultCode } from "../runtime/faults.ts";
+import { Fault } from "../runtime/faults.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
 import type { ReadAnswer, ReadRequest, Questions } from "./reading-thread.ts";
 
 type QuestionInput<Name extends keyof Questions> = Questions[Name] extends (

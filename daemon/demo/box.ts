@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import type { JobRow, Row } from "../domain/ledger.ts";
-import { group, groupOf, languageOf, mime, nameValue, numberOf, uri } from "../ipp/protocol/build.ts";
-import { ippCall } from "../ipp/protocol/client.ts";
-import { operations } from "../ipp/protocol/codes.ts";
-import { tags } from "../ipp/protocol/message.ts";
+import { group, groupOf, languageOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
+import { ippCall } from "../ipp-protocol/client.ts";
+import { operations } from "../ipp-protocol/codes.ts";
+import { tags } from "../ipp-protocol/message.ts";
 import { systemClock } from "../runtime/clock.ts";
 
 interface BoxAddresses {

@@ -2,7 +2,8 @@
 import type { z } from "zod";
 import { namePattern } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { type FaultCode, isFault } from "../runtime/faults.ts";
+import { isFault } from "../runtime/faults.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
 import { faultHttpStatus, faultSentence } from "../words/faults.ts";
 import type { Key } from "../words/en.ts";
 import { type Language, say } from "../words/index.ts";

@@ -11,7 +11,7 @@ import { type CountRange, countRange, paperOf } from "../domain/life-count.ts";
 import { deviceOf } from "../domain/printing.ts";
 import type { Secrets } from "../runtime/secrets.ts";
 import { Deletions } from "./jobs/deletions.ts";
-import { SignInAttempts } from "../runtime/tries.ts";
+import { SignInAttempts } from "../sign-in-attempts.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Random } from "../runtime/random.ts";

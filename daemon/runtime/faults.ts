@@ -1,21 +1,6 @@
 // Faults: failures of the world, thrown with a code and a hint about trying again. Texts for people are in `daemon/words/faults.ts`, by
 // code.
-
-export type FaultCode =
-  | "bug" // ours; logged in full, told as "this box made a mistake"
-  | "config-invalid"
-  | "data-damaged"
-  | "data-in-use" // another daemon holds the data directory
-  | "device-failed"
-  | "disk-full"
-  | "document-elsewhere" // the box that has it does not give it
-  | "engine-failed" // a helper program crashed or ran out of its limits
-  | "not-running" // no box answers on this data directory
-  | "overloaded"
-  | "printer-failed"
-  | "store-ambiguous" // committed or not: ask under the same id
-  | "store-unavailable"
-  | "timeout";
+import type { FaultCode } from "../domain/fault-code.ts";
 
 /**
  * Troubles of printers, where people are told more than that one failed: keywords beside its own, with their texts in `daemon/words/`

@@ -8,7 +8,7 @@ import type { OptionName } from "../domain/option-choices.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { ActivityChoice } from "../domain/unit.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
-import type { FaultCode } from "../runtime/faults.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
 import type { SettlementAnswer } from "../state/decide/settle.ts";
 import type { CreditView } from "../state/queries/credit.ts";
 import type { Ask, ListedJob, OtherPrinter, Person, PricedOffer, Visit } from "./visit.ts";

@@ -1,5 +1,5 @@
 // The registry of faults: the name of each over HTTP, over IPP and to people. To the shell every fault is exit code 3.
-import type { FaultCode } from "../runtime/faults.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
 import { fill, type Language } from "./say.ts";
 import { type IppStatus, ippStatuses } from "./refusals.ts";
 

@@ -1,5 +1,5 @@
 // Result of stopping a job, for paper and money, in a sentence or two.
-import type { StopResult } from "../printing/jobs/stops.ts";
+import type { StopResult } from "../state/decide/settle.ts";
 import { formatMoney } from "./format.ts";
 import { reviewSentence } from "./reasons.ts";
 import { fill, type Language } from "./say.ts";

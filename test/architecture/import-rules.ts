@@ -11,7 +11,7 @@ const nodeCore = "^[^.]+$";
 /** Pure files named as roots; whatever they reach must be pure as well. */
 const pureFiles = [
   "^daemon/(domain|state)/",
-  "^daemon/ipp/protocol/(codec|encode|message)\\.ts$",
+  "^daemon/ipp-protocol/(codec|encode|message)\\.ts$",
   "^daemon/lpd/codec\\.ts$",
   "^daemon/printing/printers/snmp/(codec|packet)\\.ts$",
   "^devices/.*[/-]codec\\.ts$",

@@ -44,12 +44,12 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
   },
   "pure-reaches-no-node-or-package": {
     breaks: {
-      "daemon/ipp/protocol/codec.ts": value("./tables.ts"),
-      "daemon/ipp/protocol/tables.ts": value("node:fs"),
+      "daemon/ipp-protocol/codec.ts": value("./tables.ts"),
+      "daemon/ipp-protocol/tables.ts": value("node:fs"),
     },
     keeps: {
-      "daemon/ipp/protocol/codec.ts": value("./message.ts"),
-      "daemon/ipp/protocol/message.ts": leaf,
+      "daemon/ipp-protocol/codec.ts": value("./message.ts"),
+      "daemon/ipp-protocol/message.ts": leaf,
       "daemon/ipp/server/server.ts": value("node:http"),
     },
   },
@@ -117,8 +117,8 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
   "nothing-imports-test": {
     breaks: { "daemon/demo.ts": type("../test/fakes/printer.ts"), "test/fakes/printer.ts": leaf },
     keeps: {
-      "test/fakes/printer.ts": value("../../daemon/ipp/protocol/message.ts"),
-      "daemon/ipp/protocol/message.ts": leaf,
+      "test/fakes/printer.ts": value("../../daemon/ipp-protocol/message.ts"),
+      "daemon/ipp-protocol/message.ts": leaf,
     },
   },
   "no-cycles": {

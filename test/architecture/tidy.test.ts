@@ -113,9 +113,9 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
   },
   "deadlines-from-runtime": {
     breaks: {
-      "daemon/ipp/protocol/client.ts": `${header}export const signal = AbortSignal.timeout(1000);\n`,
+      "daemon/ipp-protocol/client.ts": `${header}export const signal = AbortSignal.timeout(1000);\n`,
     },
-    keeps: { "daemon/ipp/protocol/client.ts": `${header}export const signal = AbortSignal.any([]);\n` },
+    keeps: { "daemon/ipp-protocol/client.ts": `${header}export const signal = AbortSignal.any([]);\n` },
   },
   "environment-from-config": {
     breaks: {

@@ -1,8 +1,8 @@
 // Tests a printer in the console: its toner and ink, and a test page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attribute, integer, keyword } from "../../daemon/ipp/protocol/build.ts";
-import { tags } from "../../daemon/ipp/protocol/message.ts";
+import { attribute, integer, keyword } from "../../daemon/ipp-protocol/build.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";

@@ -1,7 +1,7 @@
 // Tests queues that print without a card, at a printer that is out of reach at first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { printJob } from "./box-process.ts";
 import { hall, printed } from "./hall.ts";

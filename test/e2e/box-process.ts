@@ -17,10 +17,10 @@ import {
   numberOf,
   textOf,
   uri,
-} from "../../daemon/ipp/protocol/build.ts";
-import { ippCall } from "../../daemon/ipp/protocol/client.ts";
-import { operations } from "../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, tags } from "../../daemon/ipp/protocol/message.ts";
+} from "../../daemon/ipp-protocol/build.ts";
+import { ippCall } from "../../daemon/ipp-protocol/client.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { boxProgram } from "../runner/joined-box.ts";
 import { DeadlineError, watchForDeath } from "../runner/deadline.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { MoneyRow, Row } from "../../daemon/domain/ledger.ts";
-import { operations } from "../../daemon/ipp/protocol/codes.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { isSweep } from "../runner/sweeps.ts";

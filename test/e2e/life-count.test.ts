@@ -5,7 +5,7 @@ import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { keyword } from "../../daemon/ipp/protocol/build.ts";
+import { keyword } from "../../daemon/ipp-protocol/build.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { quoinHere } from "../daemon/cli/quoin.ts";
 import { startSnmpAgent } from "../fakes/snmp-agent.ts";

@@ -1,8 +1,8 @@
 // A direct queue over several printers: the box goes round those that stand still, and sends no document twice.
 import assert from "node:assert/strict";
 import { describe, type TestContext, test } from "node:test";
-import { keyword } from "../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
+import { keyword } from "../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";

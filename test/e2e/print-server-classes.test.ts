@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { keyword } from "../../daemon/ipp/protocol/build.ts";
+import { keyword } from "../../daemon/ipp-protocol/build.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { quoinHere } from "../daemon/cli/quoin.ts";
 import { savedQueues, startPrintServer, withoutPrints, withoutTimes } from "../fakes/cups-server.ts";

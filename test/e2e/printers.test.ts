@@ -2,7 +2,7 @@
 // user's text, and the list for review.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { operations } from "../../daemon/ipp/protocol/codes.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import type { Quirks } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";

@@ -13,9 +13,9 @@ import {
   nameValue,
   textOf,
   textsOf,
-} from "../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../daemon/ipp/protocol/message.ts";
+} from "../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { type IppRequest, ask, type IppAnswer, integerValue, jobId, names } from "../daemon/ipp/exchange.ts";
 import { quoinHere } from "../daemon/cli/quoin.ts";

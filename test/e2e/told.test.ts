@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { attribute, integer, keyword, numberOf } from "../../daemon/ipp/protocol/build.ts";
-import { operations } from "../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../daemon/ipp/protocol/message.ts";
+import { attribute, integer, keyword, numberOf } from "../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
 import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { ask } from "../daemon/ipp/exchange.ts";

@@ -17,9 +17,9 @@ import {
   text,
   textOf,
   uri,
-} from "../../daemon/ipp/protocol/build.ts";
-import { jobStates, operations } from "../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp/protocol/message.ts";
+} from "../../daemon/ipp-protocol/build.ts";
+import { jobStates, operations } from "../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { createPwgDecoder } from "../../daemon/printing/documents/inspect/pwg.ts";
 import { inspectDefaults } from "../../daemon/printing/documents/inspect/settings.ts";

@@ -1,9 +1,9 @@
 // Every kind of answer no printer should give, for the fake printer: not IPP, not for this request, not ending, or with values of the wrong
 // kind.
 import type { ServerResponse } from "node:http";
-import { attribute, enumeration, group, integer, text } from "../../daemon/ipp/protocol/build.ts";
-import { encode } from "../../daemon/ipp/protocol/codec.ts";
-import { type Group, type Message, tags } from "../../daemon/ipp/protocol/message.ts";
+import { attribute, enumeration, group, integer, text } from "../../daemon/ipp-protocol/build.ts";
+import { encode } from "../../daemon/ipp-protocol/codec.ts";
+import { type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 export const kindsOfNonsense = [

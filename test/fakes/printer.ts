@@ -3,10 +3,10 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { group, groupOf, numberOf, textOf } from "../../daemon/ipp/protocol/build.ts";
-import { encode, MessageReader } from "../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp/protocol/message.ts";
+import { group, groupOf, numberOf, textOf } from "../../daemon/ipp-protocol/build.ts";
+import { encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
 import {
   countPages,
   describe,

@@ -2,8 +2,8 @@
 // printers.
 import type { Socket } from "node:dgram";
 import { EventEmitter } from "node:events";
-import { decode, BadMessage, encode } from "../../daemon/ipp/protocol/codec.ts";
-import type { Group, Message } from "../../daemon/ipp/protocol/message.ts";
+import { decode, BadMessage, encode } from "../../daemon/ipp-protocol/codec.ts";
+import type { Group, Message } from "../../daemon/ipp-protocol/message.ts";
 import { openLine } from "../../daemon/printing/printers/discovery/browse.ts";
 import { Announcements } from "../../daemon/printing/printers/discovery/records.ts";
 import {

@@ -1,7 +1,7 @@
 // The fuzzer's own rules, and a small share of its run with every test: the long one is `npm run fuzz`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decode } from "../../daemon/ipp/protocol/codec.ts";
+import { decode } from "../../daemon/ipp-protocol/codec.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { door, MemoryService } from "../daemon/ipp/exchange.ts";
 import { printMeanwhile } from "./good-client.ts";

@@ -1,9 +1,9 @@
 // Prints as a good client beside the bad ones, which must not disturb it. In a long run it has a process of its own: what it waits for is
 // the listener, not the fuzzer's work.
-import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
-import { boolean, integer } from "../../daemon/ipp/protocol/build.ts";
-import type { Attribute } from "../../daemon/ipp/protocol/message.ts";
+import { boolean, integer } from "../../daemon/ipp-protocol/build.ts";
+import type { Attribute } from "../../daemon/ipp-protocol/message.ts";
 import { ask, type IppRequest, type IppAnswer, jobId, pdf } from "../daemon/ipp/exchange.ts";
 
 export interface GoodClient {

@@ -1,13 +1,13 @@
 // Generates requests as clients make them, from the grammar: the right groups, names and tags, with values of every kind, sane and odd.
-import { attribute, languageOf } from "../../daemon/ipp/protocol/build.ts";
-import { operations } from "../../daemon/ipp/protocol/codes.ts";
+import { attribute, languageOf } from "../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import {
   type Attribute,
   type Group,
   type Message,
   tags,
   type Value,
-} from "../../daemon/ipp/protocol/message.ts";
+} from "../../daemon/ipp-protocol/message.ts";
 import type { Chance } from "./chance.ts";
 
 const codes: readonly [number, ...number[]] = [0x0003, 0x0012, 0x4001, 0xffff, ...Object.values(operations)];

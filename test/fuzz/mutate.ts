@@ -1,6 +1,6 @@
 // Damages bytes: bits, lengths, pieces that are lost, doubled, moved or cut, and messages spliced together.
-import { encode } from "../../daemon/ipp/protocol/codec.ts";
-import { tags } from "../../daemon/ipp/protocol/message.ts";
+import { encode } from "../../daemon/ipp-protocol/codec.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
 import { Chance } from "./chance.ts";
 import { flatTree, hiddenPages, pdfBytes, twoKids } from "../fixtures/pdf-bytes.ts";
 import { message, printing } from "./grammar.ts";

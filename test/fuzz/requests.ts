@@ -1,5 +1,5 @@
 // Feeds requests straight into the codec: whole and in pieces, read back and written again.
-import { BadMessage, decode, encode, MessageReader } from "../../daemon/ipp/protocol/codec.ts";
+import { BadMessage, decode, encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
 import { Chance } from "./chance.ts";
 import { input } from "./mutate.ts";
 

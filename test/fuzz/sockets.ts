@@ -1,7 +1,7 @@
 // Sends a share of the inputs through the real listener, over sockets, in every framing.
 import { connect } from "node:net";
 import type { Clock } from "../../daemon/runtime/clock.ts";
-import { statuses } from "../../daemon/ipp/protocol/codes.ts";
+import { statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { pdf } from "../daemon/ipp/exchange.ts";
 import { Chance } from "./chance.ts";
 import { input, job } from "./mutate.ts";

@@ -14,7 +14,7 @@ import {
   deliverToFolder,
   type FolderAccount,
   replaceInFolder,
-} from "../scans/folder-delivery.ts";
+} from "../../runtime/outgoing/smb-client.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 
 export interface FolderFailure {

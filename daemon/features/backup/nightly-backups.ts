@@ -17,7 +17,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
-import { fileName } from "../scans/folder-delivery.ts";
+import { fileName } from "../../runtime/outgoing/smb-client.ts";
 import { type BackupFolder, type FolderFailure, hashOfFile, localFolder, sharedFolder } from "./folders.ts";
 import type { BackupResult } from "./backup-file.ts";
 import { errorMessage } from "../../domain/error-message.ts";

@@ -14,7 +14,7 @@ import { newSalt, type Random, uuidv7 } from "../../runtime/random.ts";
 import { type Language, say } from "../../words/index.ts";
 import { drawDigits } from "./codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { SignInAttempts } from "../../runtime/tries.ts";
+import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 interface VisitsParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;

@@ -1,9 +1,9 @@
 // Reads and changes the classes of a CUPS server. A class has no device and no driver: it hands each job to one of its member queues.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { keyword, numberOf, setOf, textOf, textsOf, uri } from "../../ipp/protocol/build.ts";
-import { operations } from "../../ipp/protocol/codes.ts";
-import { tags } from "../../ipp/protocol/message.ts";
+import { keyword, numberOf, setOf, textOf, textsOf, uri } from "../../ipp-protocol/build.ts";
+import { operations } from "../../ipp-protocol/codes.ts";
+import { tags } from "../../ipp-protocol/message.ts";
 import { isClass, queueUri } from "./cups-queues.ts";
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 

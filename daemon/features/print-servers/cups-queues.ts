@@ -1,9 +1,9 @@
 // Reads the queues of a CUPS server. What it answers lacks passwords; these are in its printers.conf alone, which root can read.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { keyword, numberOf, textOf, uri } from "../../ipp/protocol/build.ts";
-import { operations } from "../../ipp/protocol/codes.ts";
-import { type Group, tags } from "../../ipp/protocol/message.ts";
+import { keyword, numberOf, textOf, uri } from "../../ipp-protocol/build.ts";
+import { operations } from "../../ipp-protocol/codes.ts";
+import { type Group, tags } from "../../ipp-protocol/message.ts";
 import type { CupsCall } from "./cups-socket.ts";
 import { withoutPassword } from "./device-address.ts";
 

@@ -1,9 +1,9 @@
 // Asks a CUPS server on this machine over its socket, as root: `lpadmin` would show passwords to every process of the machine.
 import { type IncomingMessage, request } from "node:http";
-import { group, languageOf, textOf } from "../../ipp/protocol/build.ts";
-import { encode, MessageReader } from "../../ipp/protocol/codec.ts";
-import { isSuccess } from "../../ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../ipp/protocol/message.ts";
+import { group, languageOf, textOf } from "../../ipp-protocol/build.ts";
+import { encode, MessageReader } from "../../ipp-protocol/codec.ts";
+import { isSuccess } from "../../ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 
 /** Lists of some thousand queues stay far below. */
 const longestAnswer = 64 * 1024 * 1024;

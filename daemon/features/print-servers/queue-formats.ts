@@ -1,9 +1,9 @@
 // Asks a box's queue, from the print server itself, which formats it takes: the same way that documents will go.
 import { connect } from "node:net";
-import { group, groupOf, keyword, languageOf, textsOf, uri } from "../../ipp/protocol/build.ts";
-import { ippCall } from "../../ipp/protocol/client.ts";
-import { operations } from "../../ipp/protocol/codes.ts";
-import { tags } from "../../ipp/protocol/message.ts";
+import { group, groupOf, keyword, languageOf, textsOf, uri } from "../../ipp-protocol/build.ts";
+import { ippCall } from "../../ipp-protocol/client.ts";
+import { operations } from "../../ipp-protocol/codes.ts";
+import { tags } from "../../ipp-protocol/message.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 

@@ -10,7 +10,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
-import { deliverToFolder, type FolderFile, type FolderOutcome } from "./folder-delivery.ts";
+import { deliverToFolder, type FolderFile, type FolderOutcome } from "../../runtime/outgoing/smb-client.ts";
 import { deliveredName, describeCut } from "./scan-cut-off.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { secondMs } from "../../domain/time-units.ts";

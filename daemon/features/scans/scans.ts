@@ -8,7 +8,7 @@ import { type CutReason, functionOf, type Scanner, type ScanTarget } from "../..
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
-import { fileName } from "./folder-delivery.ts";
+import { fileName } from "../../runtime/outgoing/smb-client.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";

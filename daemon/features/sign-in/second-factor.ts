@@ -10,7 +10,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { appAddress, fromBase32, periodOf, toBase32 } from "./totp.ts";
-import { SignInAttempts } from "../../runtime/tries.ts";
+import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 interface Parts {
   readonly accounting: Pick<Accounting, "propose" | "ask">;

@@ -14,7 +14,7 @@ import {
 import type { Clock } from "../../runtime/clock.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { type Subject, SignInAttempts } from "../../runtime/tries.ts";
+import { type Subject, SignInAttempts } from "../../sign-in-attempts.ts";
 
 export interface SignIn {
   /**

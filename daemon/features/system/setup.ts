@@ -10,7 +10,7 @@ import { triesPerReader } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
-import { SignInAttempts } from "../../runtime/tries.ts";
+import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 export interface Setup {
   /** Says whether the box has no administrator yet. */

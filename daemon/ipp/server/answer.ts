@@ -3,9 +3,9 @@ import type { Refusal } from "../../domain/refusal.ts";
 import { type Fault, isFault } from "../../runtime/faults.ts";
 import type { Language } from "../../words/index.ts";
 import { ippStatus, sentence } from "../../words/refusals.ts";
-import { attribute, find, group, languageOf } from "../protocol/build.ts";
-import { statuses } from "../protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../protocol/message.ts";
+import { attribute, find, group, languageOf } from "../../ipp-protocol/build.ts";
+import { statuses } from "../../ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 
 export interface Answer {
   readonly status: number;

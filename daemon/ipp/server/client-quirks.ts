@@ -2,7 +2,7 @@
 // `completed` keeps hearing it.
 import { isEnded, type JobState } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
-import { operations, statuses } from "../protocol/codes.ts";
+import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { JobView } from "./print-service.ts";
 
 interface Habit {

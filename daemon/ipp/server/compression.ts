@@ -3,7 +3,7 @@
 import { Readable, pipeline, type Transform } from "node:stream";
 import { createGunzip, createInflate, createInflateRaw } from "node:zlib";
 import { DocumentTrouble } from "./answer.ts";
-import { statuses } from "../protocol/codes.ts";
+import { statuses } from "../../ipp-protocol/codes.ts";
 import { peek } from "../../printing/documents/document-stream.ts";
 
 export const compressions = ["none", "gzip", "deflate"] as const;

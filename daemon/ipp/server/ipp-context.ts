@@ -5,12 +5,12 @@ import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 import { type Answer, isVersion, say } from "./answer.ts";
-import { find, groupOf, groupsOf, numberOf, plainText, textOf } from "../protocol/build.ts";
-import { decodeDeclaredCharset } from "../protocol/charset.ts";
-import { operations, statuses } from "../protocol/codes.ts";
+import { find, groupOf, groupsOf, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
+import { decodeDeclaredCharset } from "../../ipp-protocol/charset.ts";
+import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { UnpackLimits } from "./compression.ts";
 import type { PrintService } from "./print-service.ts";
-import { type Attribute, type Group, type Message, tags } from "../protocol/message.ts";
+import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 import type { Notify } from "./notify/notify.ts";
 import { type Target, targetOf } from "./target.ts";
 

@@ -15,12 +15,12 @@ import {
   outOfBand,
   setOf,
   uri,
-} from "../protocol/build.ts";
-import { jobStates } from "../protocol/codes.ts";
+} from "../../ipp-protocol/build.ts";
+import { jobStates } from "../../ipp-protocol/codes.ts";
 import type { JobView } from "./print-service.ts";
-import { collationKeywords, finishingNumbers, orientationNumber } from "../protocol/finishings.ts";
-import { jobMediaCol, keywordOrName } from "../protocol/media.ts";
-import { type Attribute, type Group, tags } from "../protocol/message.ts";
+import { collationKeywords, finishingNumbers, orientationNumber } from "../../ipp-protocol/finishings.ts";
+import { jobMediaCol, keywordOrName } from "../../ipp-protocol/media.ts";
+import { type Attribute, type Group, tags } from "../../ipp-protocol/message.ts";
 import type { Call, IppContext } from "./ipp-context.ts";
 import { selectAttributes, type AttributeDeclaration } from "./requested-attributes.ts";
 import { mayTouch } from "./sender.ts";

@@ -1,8 +1,8 @@
 // Finds the operation for a request. Unknown ones are refused before anything else of the request is looked at.
 import { isAdministrator } from "../../domain/user.ts";
 import { type Answer, isVersion, ok, say } from "./answer.ts";
-import { operations, statuses } from "../protocol/codes.ts";
-import type { Message } from "../protocol/message.ts";
+import { operations, statuses } from "../../ipp-protocol/codes.ts";
+import type { Message } from "../../ipp-protocol/message.ts";
 import { reprocessJob, resubmitJob } from "./operations/reprint.ts";
 import { cancelJob, cancelJobs, cancelMyJobs, holdJob, releaseJob } from "./operations/changes.ts";
 import {

@@ -3,10 +3,15 @@ import type { Ticket } from "../../domain/document.ts";
 import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishes.ts";
 import type { OptionValues } from "../../domain/option-choices.ts";
 import { orientations, plainPaper } from "../../domain/print-options.ts";
-import { collectionsOf, find, numberOf, plainText, textOf } from "../protocol/build.ts";
-import { collationKeywords, noFinishing, noOrientation, orientationNumber } from "../protocol/finishings.ts";
-import { mediaBySize } from "../protocol/media.ts";
-import { type Attribute, tags, type Value } from "../protocol/message.ts";
+import { collectionsOf, find, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
+import {
+  collationKeywords,
+  noFinishing,
+  noOrientation,
+  orientationNumber,
+} from "../../ipp-protocol/finishings.ts";
+import { mediaBySize } from "../../ipp-protocol/media.ts";
+import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
 import type { QueueOffer } from "./queue-offer.ts";
 
 /** The change that an attribute makes to a ticket. `rest`: the values of it that cannot be had, where others can. */

@@ -3,9 +3,9 @@
 import { createHash } from "node:crypto";
 import type { Queue } from "../../domain/printing.ts";
 import { type Answer, unsupported } from "./answer.ts";
-import { find, outOfBand, textOf } from "../protocol/build.ts";
-import { statuses } from "../protocol/codes.ts";
-import { type Group, tags } from "../protocol/message.ts";
+import { find, outOfBand, textOf } from "../../ipp-protocol/build.ts";
+import { statuses } from "../../ipp-protocol/codes.ts";
+import { type Group, tags } from "../../ipp-protocol/message.ts";
 
 export const passwordEncryptions = ["none", "sha2-256"] as const;
 /** Longest PIN: the digits that a keypad takes. */

@@ -15,7 +15,7 @@ import { defaultTicket } from "../../domain/queue-defaults.ts";
 import { printOptionsFrom } from "../../state/levels.ts";
 import { offerBasicOptions, offerOptions, type OptionOffer } from "./option-offer.ts";
 import type { PrintService } from "./print-service.ts";
-import { a4, type Media, unionOfMedia } from "../protocol/media.ts";
+import { a4, type Media, unionOfMedia } from "../../ipp-protocol/media.ts";
 
 export interface QueueOffer {
   readonly queue: Queue;

@@ -1,7 +1,7 @@
 // Selects the attributes that a client wants (requested-attributes, RFC 8011 §4.2.5.1). Attributes are data; a value is only computed when
 // it is asked for.
-import { find, textsOf } from "../protocol/build.ts";
-import type { Attribute, Group } from "../protocol/message.ts";
+import { find, textsOf } from "../../ipp-protocol/build.ts";
+import type { Attribute, Group } from "../../ipp-protocol/message.ts";
 
 /** One attribute of an object: the named group it belongs to, and how to tell it. undefined: it does not apply. */
 export interface AttributeDeclaration<Subject, Kind extends string> {

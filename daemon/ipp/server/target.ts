@@ -2,8 +2,8 @@
 // at `/ipp/print`.
 import { defined } from "../../domain/defined.ts";
 import { isName } from "../../domain/ids.ts";
-import { textOf } from "../protocol/build.ts";
-import type { Group } from "../protocol/message.ts";
+import { textOf } from "../../ipp-protocol/build.ts";
+import type { Group } from "../../ipp-protocol/message.ts";
 
 export interface Target {
   /** undefined: the default queue. */

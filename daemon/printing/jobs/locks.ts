@@ -11,7 +11,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { triesPerAccount } from "../../domain/user.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import type { SignInAttempts } from "../../runtime/tries.ts";
+import type { SignInAttempts } from "../../sign-in-attempts.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { piecesOf } from "../documents/convert/printable.ts";
 import { type DocumentPeers, textOf } from "./remote-documents.ts";

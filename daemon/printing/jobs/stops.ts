@@ -1,14 +1,14 @@
 // Stops jobs that are being printed, at any box. Pages that came out are charged and the rest refunded, as at any other end of a release;
 // the answer says so, or that the printer has not reported yet.
 import type { Accounting } from "../../accounting.ts";
-import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
+import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { displayName } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/decide/settle.ts";
+import type { SettlementAnswer, StopResult } from "../../state/decide/settle.ts";
 import { type DocumentPeers, textOf } from "./remote-documents.ts";
 import type { Recovery } from "./recovery.ts";
 import type { Releases } from "./release.ts";
@@ -18,14 +18,6 @@ export interface StopRequest {
   readonly by: Actor;
   /** Deletes the job if it is held again because nothing came out, with this reason. */
   readonly delete?: string;
-}
-
-export interface StopResult {
-  readonly printer: PrinterName;
-  /** Absent: the printer was told to stop, and has not said yet what came out. */
-  readonly settled?: SettlementAnswer;
-  /** The job is gone: it was to be deleted, and nothing had come out. */
-  readonly deleted?: true;
 }
 
 export interface StopsParts {

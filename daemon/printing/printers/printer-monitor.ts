@@ -13,7 +13,7 @@ import {
   type Supply,
 } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { authorityOf } from "../../ipp/protocol/client.ts";
+import { authorityOf } from "../../ipp-protocol/client.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -2,8 +2,6 @@
 // services of clouds. Each connection is checked by the address that its name led to: names change their meaning.
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
-import type { Config } from "../../../config/index.ts";
-import type { Accounting } from "../../accounting.ts";
 import { existsSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -44,7 +42,7 @@ function addNowhere(list: BlockList): void {
 const nowhere = new BlockList();
 addNowhere(nowhere);
 
-type HostAndPort = { readonly host: string; readonly port: number };
+export type HostAndPort = { readonly host: string; readonly port: number };
 
 const family = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
@@ -110,31 +108,6 @@ export class Guard {
     if (isBox || (isIP(address) !== 0 && list.check(address, family(address)))) return "own-address";
     return bare && !this.#barePorts.has(port) ? "other-port" : undefined;
   }
-}
-
-const placeOf = (address: string): HostAndPort => {
-  const { hostname, port } = new URL(`http://${address}`);
-  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) };
-};
-
-interface GuardParts {
-  readonly accounting: Pick<Accounting, "ask">;
-  readonly config: Pick<Config, "listen" | "cluster" | "printers">;
-}
-
-/** Builds the guard from ledger and settings; listeners whose ports are chosen as they open are added then. */
-export function guardOf({ accounting, config: { listen, cluster, printers } }: GuardParts): Guard {
-  const boxes = (): HostAndPort[] =>
-    accounting.ask({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
-  const guard = new Guard(boxes, printers.ports);
-  guard.listens([
-    listen.lpd?.port,
-    listen.raw?.port,
-    cluster.listen.port,
-    cluster.etcdPeers.port,
-    cluster.etcdClient,
-  ]);
-  return guard;
 }
 
 /** Refuses the address of a folder printer whose folder is in the box's own data, or missing, which is a typing mistake. */

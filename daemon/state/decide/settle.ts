@@ -11,6 +11,7 @@ import {
   type CommandId,
   type JobId,
   ownerOf,
+  type PrinterName,
   type ReservationId,
   revenue,
   suspense,
@@ -393,4 +394,13 @@ export function giveBack(view: View, reservation: Reservation): void {
   view.delete(keys.reservation(reservation.id));
   const job = jobOf(view, reservation);
   if (job) holdAgain(view, job, reservation, { how: "voided", again: true });
+}
+
+/** The outcome of stopping a job at its printer. */
+export interface StopResult {
+  readonly printer: PrinterName;
+  /** Absent: the printer was told to stop, and has not said yet what came out. */
+  readonly settled?: SettlementAnswer;
+  /** The job is gone: it was to be deleted, and nothing had come out. */
+  readonly deleted?: true;
 }

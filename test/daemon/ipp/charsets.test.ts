@@ -1,10 +1,10 @@
 // Tests that names and titles in old charsets are read by IPP as by LPD.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attribute, groupOf, numberOf, textOf, uri } from "../../../daemon/ipp/protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp/protocol/message.ts";
+import { attribute, groupOf, numberOf, textOf, uri } from "../../../daemon/ipp-protocol/build.ts";
+import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { readControl } from "../../../daemon/lpd/codec.ts";
 import { door, MemoryService, pdf, post } from "./exchange.ts";
 

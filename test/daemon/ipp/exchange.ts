@@ -9,9 +9,9 @@ import {
   nameValue,
   numberOf,
   uri,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp/protocol/codec.ts";
-import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
+import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { createIppServer, type IppServerParts } from "../../../daemon/ipp/server/server.ts";

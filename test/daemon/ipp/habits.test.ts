@@ -15,10 +15,10 @@ import {
   numberOf,
   textOf,
   textsOf,
-} from "../../../daemon/ipp/protocol/build.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp/protocol/message.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { queueState } from "../../../daemon/ipp/server/queue-state.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ablePrinter } from "./able-printer.ts";

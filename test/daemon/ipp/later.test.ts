@@ -1,9 +1,9 @@
 // Tests jobs that are to be printed at a later time (RFC 8011 §5.2.2).
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { groupOf, keyword, textOf, textsOf } from "../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../../daemon/ipp/protocol/message.ts";
+import { groupOf, keyword, textOf, textsOf } from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import { ask, door, integerValue, jobId, MemoryService, pdf } from "./exchange.ts";
 
 test("a time to go out at is offered where jobs print by themselves, told, changed and lifted; where a card prints it is no promise", async (context) => {

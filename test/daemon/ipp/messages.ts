@@ -1,6 +1,6 @@
 // Arbitrary IPP messages for property tests: every tag, sets, collections in collections, names that are properties of Object.
 import fc from "fast-check";
-import { type Attribute, type Message, tags, type Value } from "../../../daemon/ipp/protocol/message.ts";
+import { type Attribute, type Message, tags, type Value } from "../../../daemon/ipp-protocol/message.ts";
 
 const int32 = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff });
 /** Well formed: what is written as UTF-8 comes back. */

@@ -16,11 +16,10 @@ import {
   numbersOf,
   textOf,
   uri,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { encode } from "../../../daemon/ipp/protocol/codec.ts";
-import { decode } from "../../../daemon/ipp/protocol/codec.ts";
-import { type Attribute, type Message, tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
+import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { keepSubscriptions } from "../../../daemon/ipp/server/notify/subscription-file.ts";
 import { openNotify } from "../../../daemon/ipp/server/notify/notify.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";

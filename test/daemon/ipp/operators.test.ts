@@ -9,10 +9,10 @@ import {
   numbersOf,
   text,
   textOf,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { encode, decode } from "../../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { encode, decode } from "../../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { type IppRequest, ask, door, jobId, MemoryService, pdf, post, requestOf } from "./exchange.ts";
 import { ownCertificate } from "./own-certificate.ts";
 

@@ -11,9 +11,9 @@ import {
   textOf,
   textsOf,
   uri,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import {
   type IppRequest,
   ask,

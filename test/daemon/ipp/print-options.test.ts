@@ -15,9 +15,9 @@ import {
   numbersOf,
   textOf,
   textsOf,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { ablePrinter } from "./able-printer.ts";
 import { ask, door, jobId, MemoryService, pdf } from "./exchange.ts";
 

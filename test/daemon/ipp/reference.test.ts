@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { type TestContext, test } from "node:test";
-import { boolean, integer, uri } from "../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
+import { boolean, integer, uri } from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { readReference } from "../../../daemon/ipp/server/reference/reference.ts";
 import { ask, door, jobId, MemoryService, pdf } from "./exchange.ts";
 

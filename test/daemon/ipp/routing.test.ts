@@ -17,10 +17,10 @@ import {
   textOf,
   textsOf,
   uri,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
 import { ask, door, MemoryService, names, pdf, post, requestOf } from "./exchange.ts";

@@ -14,10 +14,10 @@ import {
   range,
   textOf,
   textsOf,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { unpackLimits } from "../../../daemon/ipp/server/compression.ts";
-import { tags } from "../../../daemon/ipp/protocol/message.ts";
+import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { type IppRequest, ask, door, integerValue, jobId, MemoryService, pdf, quarrels } from "./exchange.ts";
 

@@ -9,9 +9,9 @@ import {
   nameValue,
   numberOf,
   textOf,
-} from "../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../../daemon/ipp/protocol/message.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import { ask, door, jobId, MemoryService, names, pdf } from "./exchange.ts";
 import { ownCertificate } from "./own-certificate.ts";
 

@@ -14,9 +14,9 @@ import {
   setOf,
   text,
   uri,
-} from "../../protocol/build.ts";
-import { jobStates, printerStates } from "../../protocol/codes.ts";
-import { type Attribute, type Group, tags } from "../../protocol/message.ts";
+} from "../../../ipp-protocol/build.ts";
+import { jobStates, printerStates } from "../../../ipp-protocol/codes.ts";
+import { type Attribute, type Group, tags } from "../../../ipp-protocol/message.ts";
 import { queuePath } from "../target.ts";
 import { stateForClient } from "../client-quirks.ts";
 import type { QueueEvent } from "./events.ts";

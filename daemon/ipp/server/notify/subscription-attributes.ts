@@ -1,8 +1,8 @@
 // Reads a group of subscription attributes, or answers the status that says why it cannot be (RFC 3995 §5.3).
 import { defined } from "../../../domain/defined.ts";
-import { find, firstOf, numberOf, textOf, textsOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
-import type { Group } from "../../protocol/message.ts";
+import { find, firstOf, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
+import type { Group } from "../../../ipp-protocol/message.ts";
 import { type EventName, events } from "./events.ts";
 import type { SubscriptionRequest } from "./subscriptions.ts";
 

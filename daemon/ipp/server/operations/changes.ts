@@ -2,8 +2,8 @@
 import { isEnded } from "../../../domain/job.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { type Answer, ok, refused, say, unsupportedOf } from "../answer.ts";
-import { numbersOf, textOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { numbersOf, textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import type { JobView } from "../print-service.ts";
 import { queueOf, stateFor } from "../job-attributes.ts";
 import type { Call, IppContext } from "../ipp-context.ts";

@@ -14,11 +14,11 @@ import {
   outOfBand,
   textOf,
   uri,
-} from "../../protocol/build.ts";
-import { documentStates, statuses } from "../../protocol/codes.ts";
+} from "../../../ipp-protocol/build.ts";
+import { documentStates, statuses } from "../../../ipp-protocol/codes.ts";
 import type { JobView } from "../print-service.ts";
 import { baseOf } from "../job-attributes.ts";
-import { type Group, tags } from "../../protocol/message.ts";
+import { type Group, tags } from "../../../ipp-protocol/message.ts";
 import { type Call, clean, type IppContext } from "../ipp-context.ts";
 import { selectAttributes, type AttributeDeclaration } from "../requested-attributes.ts";
 import { actorOf, mayTouch } from "../sender.ts";

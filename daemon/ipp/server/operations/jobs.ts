@@ -2,11 +2,11 @@
 import { isEnded, type JobState } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { type Answer, ok, say, unsupportedOf } from "../answer.ts";
-import { booleanOf, find, numberOf, numbersOf, textOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { booleanOf, find, numberOf, numbersOf, textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import type { JobView } from "../print-service.ts";
 import { jobGroup, queueOf, stateFor } from "../job-attributes.ts";
-import type { Group } from "../../protocol/message.ts";
+import type { Group } from "../../../ipp-protocol/message.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
 import { isMine } from "../sender.ts";
 import { addressed, isAddressed } from "./target-job.ts";

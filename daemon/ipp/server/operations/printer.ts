@@ -1,10 +1,10 @@
 // Get-Printer-Attributes and Identify-Printer; and the list of queues, as clients of CUPS ask a print server (ChromeOS, `lp -h`,
 // BrowsePoll).
 import { type Answer, ok, say, unsupportedOf } from "../answer.ts";
-import { group, numberOf, textOf, textsOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { group, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import { baseOf } from "../job-attributes.ts";
-import { type Group, tags } from "../../protocol/message.ts";
+import { type Group, tags } from "../../../ipp-protocol/message.ts";
 import { offerOf } from "../queue-offer.ts";
 import { abilities } from "../printer/abilities.ts";
 import { identity, identityOf } from "../printer/identity.ts";

@@ -1,7 +1,7 @@
 // Print-URI and Send-URI (RFC 8011 §4.2.2, §4.3.2): the same as with a document, which is fetched from the client.
 import { type Answer, say, unsupportedOf } from "../answer.ts";
-import { textOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import { fetchDocument } from "../reference/fetch.ts";
 import { readReference } from "../reference/reference.ts";
 import type { Call, IppContext } from "../ipp-context.ts";

@@ -2,8 +2,8 @@
 // new job, with a price of its own: the first one is in the ledger.
 import { alongWith, isEnded } from "../../../domain/job.ts";
 import { type Answer, say, unsupported } from "../answer.ts";
-import { booleanOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { booleanOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import { offerOf } from "../queue-offer.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
 import { senderOf } from "../sender.ts";

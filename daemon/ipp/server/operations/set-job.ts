@@ -2,10 +2,10 @@
 import { plainTicket, type Ticket } from "../../../domain/document.ts";
 import { isEnded } from "../../../domain/job.ts";
 import { type Answer, say, shorten, unsupported } from "../answer.ts";
-import { outOfBand, textOf } from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { outOfBand, textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import type { JobChange } from "../print-service.ts";
-import { type Attribute, tags } from "../../protocol/message.ts";
+import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { offerOf } from "../queue-offer.ts";
 import { type Call, clean, type IppContext } from "../ipp-context.ts";
 import { actorOf } from "../sender.ts";

@@ -14,10 +14,10 @@ import {
   numbersOf,
   setOf,
   uri,
-} from "../../protocol/build.ts";
-import { statuses } from "../../protocol/codes.ts";
+} from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import { baseOf } from "../job-attributes.ts";
-import { type Group, tags } from "../../protocol/message.ts";
+import { type Group, tags } from "../../../ipp-protocol/message.ts";
 import { noticeGroup } from "../notify/notification.ts";
 import type { Subscription } from "../notify/subscriptions.ts";
 import { readWish } from "../notify/subscription-attributes.ts";

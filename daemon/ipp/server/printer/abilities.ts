@@ -1,10 +1,19 @@
 // Attributes for the abilities of a queue and the formats of its documents.
 import { languages } from "../../../words/index.ts";
 import { announcedVersions } from "../answer.ts";
-import { attribute, boolean, integer, keyword, mime, outOfBand, range, setOf } from "../../protocol/build.ts";
-import { operations } from "../../protocol/codes.ts";
+import {
+  attribute,
+  boolean,
+  integer,
+  keyword,
+  mime,
+  outOfBand,
+  range,
+  setOf,
+} from "../../../ipp-protocol/build.ts";
+import { operations } from "../../../ipp-protocol/codes.ts";
 import { compressions } from "../compression.ts";
-import { tags } from "../../protocol/message.ts";
+import { tags } from "../../../ipp-protocol/message.ts";
 import type { QueueOffer } from "../queue-offer.ts";
 import { longestPassword, passwordEncryptions, takesPasswords } from "../password.ts";
 import { settableOfPrinter } from "../settable-attributes.ts";

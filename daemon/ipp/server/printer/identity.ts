@@ -1,8 +1,8 @@
 // Attributes that identify a queue and its addresses.
 import { createHash } from "node:crypto";
 import { shorten } from "../answer.ts";
-import { attribute, nameValue, outOfBand, setOf, text, uri } from "../../protocol/build.ts";
-import { tags } from "../../protocol/message.ts";
+import { attribute, nameValue, outOfBand, setOf, text, uri } from "../../../ipp-protocol/build.ts";
+import { tags } from "../../../ipp-protocol/message.ts";
 import { description, type PrinterAttribute, type PrinterSubject } from "./line.ts";
 
 /** Icons of the box's pages (`daemon/http/pages.ts`). */

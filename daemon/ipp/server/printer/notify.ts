@@ -1,6 +1,6 @@
 // Attributes for subscriptions (RFC 3995 §6, RFC 3996 §6).
-import { integer, keyword, range, setOf } from "../../protocol/build.ts";
-import { tags } from "../../protocol/message.ts";
+import { integer, keyword, range, setOf } from "../../../ipp-protocol/build.ts";
+import { tags } from "../../../ipp-protocol/message.ts";
 import { events } from "../notify/events.ts";
 import { eventLife, leases } from "../notify/subscriptions.ts";
 import { mostEvents, usualEvents } from "../notify/subscription-attributes.ts";

@@ -1,7 +1,7 @@
 // Attributes for rasters that clients draw themselves: phones, and every system without a driver. Colours and resolutions are those that
 // all printers of the queue take.
-import { attribute, keyword, setOf } from "../../protocol/build.ts";
-import { type Attribute, type Resolution, tags } from "../../protocol/message.ts";
+import { attribute, keyword, setOf } from "../../../ipp-protocol/build.ts";
+import { type Attribute, type Resolution, tags } from "../../../ipp-protocol/message.ts";
 import { description, type PrinterAttribute, type PrinterSubject, template } from "./line.ts";
 
 /** Among what its printers take: 300 dpi where they do, for it is the smallest spool that looks well. */

@@ -1,10 +1,19 @@
 // Attributes for the state of a queue and its printers.
 import type { Supply } from "../../../domain/printing.ts";
-import { boolean, dateTime, enumeration, integer, keyword, setOf, text, uri } from "../../protocol/build.ts";
+import {
+  boolean,
+  dateTime,
+  enumeration,
+  integer,
+  keyword,
+  setOf,
+  text,
+  uri,
+} from "../../../ipp-protocol/build.ts";
 import { reasonSentence, reasonsSentence } from "../../../words/reasons.ts";
 import { shorten } from "../answer.ts";
-import { printerStates } from "../../protocol/codes.ts";
-import { type Attribute, tags } from "../../protocol/message.ts";
+import { printerStates } from "../../../ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { queueState } from "../queue-state.ts";
 import { description, type PrinterAttribute, type PrinterSubject } from "./line.ts";
 

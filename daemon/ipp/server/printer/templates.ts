@@ -11,15 +11,15 @@ import {
   outOfBand,
   range,
   setOf,
-} from "../../protocol/build.ts";
+} from "../../../ipp-protocol/build.ts";
 import {
   collationKeywords,
   finishingNumbers,
   noFinishing,
   orientationNumber,
-} from "../../protocol/finishings.ts";
-import { keywordOrName, margin, type Media, mediaCol, mediaSize } from "../../protocol/media.ts";
-import { type Attribute, tags } from "../../protocol/message.ts";
+} from "../../../ipp-protocol/finishings.ts";
+import { keywordOrName, margin, type Media, mediaCol, mediaSize } from "../../../ipp-protocol/media.ts";
+import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { coverSheets, holdsOffered, sidesOffered } from "../ticket.ts";
 import { choice, type PrinterAttribute, type PrinterSubject, template } from "./line.ts";
 

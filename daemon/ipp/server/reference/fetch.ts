@@ -1,9 +1,8 @@
 // Fetches a document that its client names instead of sending it (Print-URI, Send-URI): only from the device that asks, whatever host its
 // address names. Otherwise any client could have the box read, and print, what only the box can reach.
-import { request } from "node:http";
-import type { IncomingMessage } from "node:http";
+import { type IncomingMessage, request } from "node:http";
 import { DocumentTrouble } from "../answer.ts";
-import { statuses } from "../../protocol/codes.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 import { fetchByFtp } from "./ftp.ts";
 import type { Reference } from "./reference.ts";
 

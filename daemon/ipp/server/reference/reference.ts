@@ -1,6 +1,6 @@
 // Reads the address of a document that its client names instead of sending it.
 import { isIP } from "node:net";
-import { statuses } from "../../protocol/codes.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
 
 /** RFC 8011 §5.4.27 requires ftp for printing by reference. */
 export const schemes = ["ftp", "http"] as const;

@@ -1,7 +1,7 @@
 // Writes a job's accounting code as each make reads it. Pure.
 import type { AccountingCode } from "../../../domain/accounting-code.ts";
-import { nameValue } from "../../../ipp/protocol/build.ts";
-import type { Attribute } from "../../../ipp/protocol/message.ts";
+import { nameValue } from "../../../ipp-protocol/build.ts";
+import type { Attribute } from "../../../ipp-protocol/message.ts";
 
 /** A Konica Minolta account is named by a login, which may hold signs that end a PJL string. */
 const plain = (text: string): string => text.replaceAll(/[^\x20-\x7e]|["();\\]/g, "");

@@ -3,8 +3,8 @@
 import { defined } from "../../../domain/defined.ts";
 import { type FormatSupport, isStreamed } from "../../../domain/format-support.ts";
 import type { Capabilities, SheetBack } from "../../../domain/printing.ts";
-import { booleanOf, find, numbersOf, rangesOf, textOf, textsOf } from "../../../ipp/protocol/build.ts";
-import { type Group, type Resolution, tags } from "../../../ipp/protocol/message.ts";
+import { booleanOf, find, numbersOf, rangesOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import { type Group, type Resolution, tags } from "../../../ipp-protocol/message.ts";
 
 /** The printer attributes that {@link readRasters} needs. */
 export const rasterAttributes: readonly string[] = [

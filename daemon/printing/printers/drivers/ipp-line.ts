@@ -1,9 +1,9 @@
 // Connection to one IPP printer for one job: every request to the printer goes through here.
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { type IppCall, ippCall } from "../../../ipp/protocol/client.ts";
-import { isSuccess, operations, statuses } from "../../../ipp/protocol/codes.ts";
-import { type Message, tags } from "../../../ipp/protocol/message.ts";
+import { type IppCall, ippCall } from "../../../ipp-protocol/client.ts";
+import { isSuccess, operations, statuses } from "../../../ipp-protocol/codes.ts";
+import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import {

@@ -21,9 +21,9 @@ import {
   textOf,
   textsOf,
   uri,
-} from "../../../ipp/protocol/build.ts";
-import { jobStates, operations, printerStates } from "../../../ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../../ipp/protocol/message.ts";
+} from "../../../ipp-protocol/build.ts";
+import { jobStates, operations, printerStates } from "../../../ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "../../../ipp-protocol/message.ts";
 import { ippCodeAttributes } from "./accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";

@@ -8,10 +8,10 @@ import {
   orientations,
   scalings,
 } from "../../../domain/print-options.ts";
-import { collectionsOf, numberOf, numbersOf, textOf, textsOf } from "../../../ipp/protocol/build.ts";
-import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp/protocol/finishings.ts";
-import { mediaBySize, parseMedia } from "../../../ipp/protocol/media.ts";
-import type { Attribute, Group } from "../../../ipp/protocol/message.ts";
+import { collectionsOf, numberOf, numbersOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp-protocol/finishings.ts";
+import { mediaBySize, parseMedia } from "../../../ipp-protocol/media.ts";
+import type { Attribute, Group } from "../../../ipp-protocol/message.ts";
 
 /** The printer attributes that {@link readOptions} needs. */
 export const optionAttributes: readonly string[] = [

@@ -2,8 +2,8 @@
 // §5.6.37); and its paper from printer-input-tray. Pure.
 import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { Supply } from "../../../domain/printing.ts";
-import { find, groupOf, plainText } from "../../../ipp/protocol/build.ts";
-import { type Group, type Message, tags, type Value } from "../../../ipp/protocol/message.ts";
+import { find, groupOf, plainText } from "../../../ipp-protocol/build.ts";
+import { type Group, type Message, tags, type Value } from "../../../ipp-protocol/message.ts";
 import { maxTrays, paperLevelsOf } from "./paper-level.ts";
 import { mostSupplies, namedColors, supplyOf } from "./supply.ts";
 

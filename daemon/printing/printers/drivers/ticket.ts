@@ -5,10 +5,10 @@ import type { Ticket } from "../../../domain/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/finishes.ts";
 import { finishesAt } from "../../../domain/print-options.ts";
 import { type Capabilities, type Feature, lacking } from "../../../domain/printing.ts";
-import { attribute, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
-import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp/protocol/finishings.ts";
-import { jobMediaCol, keywordOrName } from "../../../ipp/protocol/media.ts";
-import { type Attribute, tags } from "../../../ipp/protocol/message.ts";
+import { attribute, enumeration, integer, keyword } from "../../../ipp-protocol/build.ts";
+import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp-protocol/finishings.ts";
+import { jobMediaCol, keywordOrName } from "../../../ipp-protocol/media.ts";
+import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import type { PrintOrder } from "./contract.ts";
 
 /** Lists the features of an order that a printer lacks. The driver of an original has settled that with its printer. */

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { type DocumentFormat, officeFormats } from "../../../../daemon/domain/document.ts";
 import type { Capabilities, Printer, Queue } from "../../../../daemon/domain/printing.ts";
 import { advertised, zoneLines } from "../../../../daemon/ipp/server/advertise.ts";
-import { parseMedia } from "../../../../daemon/ipp/protocol/media.ts";
+import { parseMedia } from "../../../../daemon/ipp-protocol/media.ts";
 import { offerOf } from "../../../../daemon/ipp/server/queue-offer.ts";
 import { needs, toolPath } from "../../../setup/tools.ts";
 

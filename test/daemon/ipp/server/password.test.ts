@@ -10,9 +10,9 @@ import {
   keyword,
   numberOf,
   textsOf,
-} from "../../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp/protocol/message.ts";
+} from "../../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../../daemon/ipp-protocol/message.ts";
 import { ask, door, jobId, MemoryService, pdf } from "../exchange.ts";
 
 const hash = createHash("sha256").update("2468").digest();

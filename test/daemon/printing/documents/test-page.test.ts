@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
+import { operations, statuses } from "../../../../daemon/ipp-protocol/codes.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
 import { printTestPage } from "../../../../daemon/printing/documents/test-page.ts";

@@ -7,7 +7,7 @@ import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts"
 import type { Job } from "../../../../daemon/domain/job.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { SignInAttempts } from "../../../../daemon/runtime/tries.ts";
+import { SignInAttempts } from "../../../../daemon/sign-in-attempts.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { emptyDocument } from "../../../../daemon/printing/documents/inspect/held-document.ts";
 import type { Inspection } from "../../../../daemon/printing/documents/inspect/inspection.ts";

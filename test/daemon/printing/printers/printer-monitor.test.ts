@@ -21,7 +21,7 @@ import {
 } from "../../../../daemon/printing/printers/snmp/user.ts";
 import { Releases } from "../../../../daemon/printing/jobs/release.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
-import { integer, keyword, nameValue, range } from "../../../../daemon/ipp/protocol/build.ts";
+import { integer, keyword, nameValue, range } from "../../../../daemon/ipp-protocol/build.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { sentence } from "../../../../daemon/words/refusals.ts";

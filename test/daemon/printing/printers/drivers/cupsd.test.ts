@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { judge } from "../../../../../daemon/domain/evidence.ts";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { text } from "../../../../../daemon/ipp/protocol/build.ts";
+import { text } from "../../../../../daemon/ipp-protocol/build.ts";
 import { calibrate, testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
 import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";

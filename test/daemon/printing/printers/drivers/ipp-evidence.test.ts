@@ -10,8 +10,8 @@ import {
   integer,
   keyword,
   outOfBand,
-} from "../../../../../daemon/ipp/protocol/build.ts";
-import { tags } from "../../../../../daemon/ipp/protocol/message.ts";
+} from "../../../../../daemon/ipp-protocol/build.ts";
+import { tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import {
   counterWentBack,
   evidenceOf,

@@ -1,8 +1,8 @@
 // Tests old and odd IPP printers, which print all the same.
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { boolean, keyword, text } from "../../../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../../../daemon/ipp/protocol/codes.ts";
+import { boolean, keyword, text } from "../../../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../../fakes/printer.ts";

@@ -14,9 +14,9 @@ import {
   nameValue,
   range,
   text,
-} from "../../../../../daemon/ipp/protocol/build.ts";
-import { BadMessage, decode, encode } from "../../../../../daemon/ipp/protocol/codec.ts";
-import { type Message, tags } from "../../../../../daemon/ipp/protocol/message.ts";
+} from "../../../../../daemon/ipp-protocol/build.ts";
+import { BadMessage, decode, encode } from "../../../../../daemon/ipp-protocol/codec.ts";
+import { type Message, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import {
   findJob,
   leftAside,

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judge } from "../../../../../daemon/domain/evidence.ts";
-import { operations } from "../../../../../daemon/ipp/protocol/codes.ts";
+import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";

@@ -9,9 +9,9 @@ import {
   nameValue,
   setOf,
   text,
-} from "../../../../../daemon/ipp/protocol/build.ts";
-import { decode, encode } from "../../../../../daemon/ipp/protocol/codec.ts";
-import { type Attribute, tags } from "../../../../../daemon/ipp/protocol/message.ts";
+} from "../../../../../daemon/ipp-protocol/build.ts";
+import { decode, encode } from "../../../../../daemon/ipp-protocol/codec.ts";
+import { type Attribute, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import {
   readPaperLevels,
   readSupplies,

@@ -1,7 +1,7 @@
 // Tests one job at an IPP printer, well and badly: the evidence is what came out, and nothing is sent twice.
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { operations, statuses } from "../../../../../daemon/ipp/protocol/codes.ts";
+import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import {

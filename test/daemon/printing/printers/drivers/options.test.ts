@@ -10,8 +10,8 @@ import {
   group,
   integer,
   keyword,
-} from "../../../../../daemon/ipp/protocol/build.ts";
-import { type Attribute, tags } from "../../../../../daemon/ipp/protocol/message.ts";
+} from "../../../../../daemon/ipp-protocol/build.ts";
+import { type Attribute, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import { readOptions } from "../../../../../daemon/printing/printers/drivers/ipp-options.ts";
 import {
   abilitiesOf,

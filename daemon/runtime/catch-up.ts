@@ -1,6 +1,6 @@
 // Lets a client read back at once what this box has answered as done. The box answers as soon as a change is durable, and records jobs
 // and ledger rows a moment later, in batches; every request waits for those batches before its handler runs.
-import type { Clock } from "../runtime/clock.ts";
+import type { Clock } from "./clock.ts";
 
 /** Resolves when a part of the box has written what was acknowledged before the call. Never rejects. */
 export type CatchUp = () => Promise<void>;

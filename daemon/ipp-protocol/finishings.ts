@@ -1,6 +1,6 @@
 // IPP's values for finishes, orientations and the order of copies (RFC 8011 §5.2, PWG 5100.1). Pure.
-import { type Finish, finishNumbers } from "../../domain/finishes.ts";
-import { type Collation, type Orientation, orientations } from "../../domain/print-options.ts";
+import { type Finish, finishNumbers } from "../domain/finishes.ts";
+import { type Collation, type Orientation, orientations } from "../domain/print-options.ts";
 
 /** IPP's number for loose sheets. */
 export const noFinishing = 3;

@@ -1,5 +1,5 @@
 // Decodes the texts of a request that declares a charset of one byte a letter. The codec leaves what is not UTF-8 as bytes.
-import { isLegacyCharset } from "../../domain/client-text.ts";
+import { isLegacyCharset } from "../domain/client-text.ts";
 import { plainText, textOf } from "./build.ts";
 import { type Attribute, type Message, tags, type Value } from "./message.ts";
 

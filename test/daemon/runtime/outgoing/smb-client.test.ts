@@ -9,7 +9,7 @@ import {
   deliverToFolder,
   fileName,
   type FolderOutcome,
-} from "../../../../daemon/features/scans/folder-delivery.ts";
+} from "../../../../daemon/runtime/outgoing/smb-client.ts";
 import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
 import { needs } from "../../../setup/tools.ts";
 

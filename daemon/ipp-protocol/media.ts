@@ -1,5 +1,5 @@
 // Reads PWG self-describing names of paper (PWG 5101.1). They come from printers and clients: a name that does not parse is dropped.
-import { plainPaper, type PrintOptions } from "../../domain/print-options.ts";
+import { plainPaper, type PrintOptions } from "../domain/print-options.ts";
 import { attribute, collection, integer } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 

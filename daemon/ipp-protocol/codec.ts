@@ -1,6 +1,6 @@
 // Reads IPP messages (RFC 8010 §3): strict, lossless, incremental. The bytes are hostile on both sides: clients' requests and printers'
 // answers.
-import { assert } from "../../domain/bug.ts";
+import { assert } from "../domain/bug.ts";
 import { statuses } from "./codes.ts";
 import { type Group, type LocalText, type Message, tags, type Value } from "./message.ts";
 

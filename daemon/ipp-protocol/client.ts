@@ -4,8 +4,8 @@
 import { type IncomingMessage, request as httpRequest } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault, isFault, type PrinterTrouble, unreachable as silent } from "../../runtime/faults.ts";
+import type { Clock } from "../runtime/clock.ts";
+import { Fault, isFault, type PrinterTrouble, unreachable as silent } from "../runtime/faults.ts";
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
 import type { Message } from "./message.ts";

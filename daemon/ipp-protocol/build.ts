@@ -1,5 +1,5 @@
 // Builds and reads messages in small steps, so that operations read like the RFC's text. Pure.
-import { decodeClientText } from "../../domain/client-text.ts";
+import { decodeClientText } from "../domain/client-text.ts";
 import {
   type Attribute,
   type Group,

@@ -1,5 +1,5 @@
 // Writes IPP messages (RFC 8010 §3). A value that cannot be written without loss is our bug, so it is asserted.
-import { assert } from "../../domain/bug.ts";
+import { assert } from "../domain/bug.ts";
 import {
   type Attribute,
   type LocalText,

@@ -9,16 +9,16 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { promisify } from "node:util";
-import { group, languageOf } from "../../../../daemon/ipp/protocol/build.ts";
-import { ippCall, type IppCall } from "../../../../daemon/ipp/protocol/client.ts";
-import { encode, MessageReader } from "../../../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
-import { type Message, tags } from "../../../../daemon/ipp/protocol/message.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts";
-import { startFakePrinter } from "../../../fakes/printer.ts";
-import { fast } from "../../printing/printers/drivers/setting.ts";
+import { group, languageOf } from "../../../daemon/ipp-protocol/build.ts";
+import { ippCall, type IppCall } from "../../../daemon/ipp-protocol/client.ts";
+import { encode, MessageReader } from "../../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { isFault } from "../../../daemon/runtime/faults.ts";
+import { openTrust } from "../../../daemon/printing/printers/drivers/trust.ts";
+import { startFakePrinter } from "../../fakes/printer.ts";
+import { fast } from "../printing/printers/drivers/setting.ts";
 
 const hello: Message = {
   version: [2, 0],

@@ -10,7 +10,7 @@ import {
   languageOf,
   nameValue,
   textOf,
-} from "../../../../daemon/ipp/protocol/build.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
 import {
   BadMessage,
   type DecodedMessage,
@@ -18,11 +18,11 @@ import {
   deepestCollection,
   encode,
   MessageReader,
-} from "../../../../daemon/ipp/protocol/codec.ts";
-import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, type Message, tags } from "../../../../daemon/ipp/protocol/message.ts";
-import { messages } from "../messages.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
+} from "../../../daemon/ipp-protocol/codec.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
+import { messages } from "../ipp/messages.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 
 const request = (attributes: readonly Attribute[], code: number = operations.getJobs): Message => ({
   version: [1, 1],

@@ -1,7 +1,7 @@
 // Tests the wait before each request: it lasts until the box has caught up, and a part that is stuck delays only the first requests.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createCatchUp, maxCatchUpMs } from "../../../daemon/http/catch-up.ts";
+import { createCatchUp, maxCatchUpMs } from "../../../daemon/runtime/catch-up.ts";
 import { othersTurn } from "../../../daemon/runtime/turn.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 

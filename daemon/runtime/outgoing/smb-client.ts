@@ -5,8 +5,8 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ScanProblem } from "../../domain/scan.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { findProgram } from "../../runtime/sandbox.ts";
+import type { Clock } from "../clock.ts";
+import { findProgram } from "../sandbox.ts";
 
 export interface FolderAccount {
   /** `//server/share` */

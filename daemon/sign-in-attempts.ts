@@ -1,11 +1,11 @@
 // Counts wrong tries before the answer leaves. A try under way counts as a wrong one until it is known to be right, so a hundred guesses at
 // once are no more than a hundred in a row.
-import type { Accounting } from "../accounting.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { lockedUntil, type TryLimit } from "../domain/user.ts";
-import type { Clock } from "./clock.ts";
-import { Fault } from "./faults.ts";
+import type { Accounting } from "./accounting.ts";
+import type { Actor } from "./domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "./domain/refusal.ts";
+import { lockedUntil, type TryLimit } from "./domain/user.ts";
+import type { Clock } from "./runtime/clock.ts";
+import { Fault } from "./runtime/faults.ts";
 
 export interface Subject {
   readonly subject: string;

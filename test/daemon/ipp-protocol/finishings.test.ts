@@ -12,11 +12,11 @@ import {
   numbersOf,
   textOf,
   textsOf,
-} from "../../../../daemon/ipp/protocol/build.ts";
-import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp/protocol/message.ts";
-import { ablePrinter } from "../able-printer.ts";
-import { ask, door, jobId, MemoryService, pdf } from "../exchange.ts";
+} from "../../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../daemon/ipp-protocol/message.ts";
+import { ablePrinter } from "../ipp/able-printer.ts";
+import { ask, door, jobId, MemoryService, pdf } from "../ipp/exchange.ts";
 
 async function queueWith(
   context: { after(end: () => Promise<void>): void },
