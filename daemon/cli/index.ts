@@ -13,7 +13,8 @@ import {
   type RunCommand,
   Usage,
 } from "./context.ts";
-import { boxCommands } from "../features/system/cli/box.ts";
+import { backupCommands } from "../features/backup/cli/backups.ts";
+import { statusCommand } from "../features/system/cli/status.ts";
 import { clusterCommands } from "../features/cluster/cli/cluster.ts";
 import { certificateCommand } from "../features/network/cli/certificate.ts";
 import { credentialCommands } from "../features/people/cli/credentials.ts";
@@ -89,7 +90,8 @@ const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[]
   integrationCommands,
   ledgerCommands,
   reportCommand,
-  boxCommands,
+  statusCommand,
+  backupCommands,
   nightlyBackupCommand,
   updateCommand,
   stickCommand,

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { type Clock, dateOf } from "./clock.ts";
 import { withoutLogins } from "./log.ts";
-import { hostAndPort, type NetworkTestResult } from "../features/network/tests.ts";
+import { hostAndPort, type NetworkTestResult } from "./network-test.ts";
 
 /** Server and sender of the messages. */
 export interface SyslogParts {

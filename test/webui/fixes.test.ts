@@ -12,7 +12,9 @@ const source = (path: string): Promise<string> => readFile(join(root, path), "ut
 
 /** Codes as `daemon/features/system/findings.ts` yields them; the clock's by why it is not trusted. */
 async function codes(): Promise<string[]> {
-  const text = await source("daemon/features/system/findings.ts");
+  const text =
+    (await source("daemon/features/system/findings.ts")) +
+    (await source("daemon/features/terminals/device-finding.ts"));
   const written = [
     ...text.matchAll(
       /code: "([a-z-]+)"|return "(device-[a-z-]+)"|\? "(device-[a-z-]+)" : "(device-[a-z-]+)"/g,

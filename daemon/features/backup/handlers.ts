@@ -1,4 +1,5 @@
 // All handlers of backup.
+import { backupHandlers } from "./handlers/backups.ts";
 import { nightlyBackupHandlers } from "./handlers/nightly-backup.ts";
 import { restoreHandlers } from "./handlers/restore.ts";
 import type { routes } from "./routes.ts";
@@ -6,6 +7,7 @@ import type { Handlers } from "../../http/handler.ts";
 import type { BackupContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, BackupContext> = {
+  ...backupHandlers,
   ...nightlyBackupHandlers,
   ...restoreHandlers,
 };

@@ -1,7 +1,8 @@
 // The network of the site, as the API shows, tests and changes it.
 import { networkFacts, type NetworkFacts } from "./facts.ts";
 import type { Network } from "./network.ts";
-import { hostAndPort, type NetworkTestResult, tryBoxName, tryName, tryProxy, tryTime } from "./tests.ts";
+import { tryBoxName, tryName, tryProxy, tryTime } from "./tests.ts";
+import { hostAndPort, type NetworkTestResult } from "../../runtime/network-test.ts";
 import type { Config } from "../../../config/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
 

@@ -1,39 +1,12 @@
 // Tests one service of the site's network for a page: a name server, a time server, a proxy. Each answers in seconds, with what was heard.
 import { lookup, Resolver } from "node:dns/promises";
 import { request } from "node:http";
-import { isIP } from "node:net";
 import type { Clock } from "../../runtime/clock.ts";
 import { askTime } from "./sntp.ts";
+import { hostAndPort, type NetworkTestResult } from "../../runtime/network-test.ts";
 
 /** Time limit while a page waits. */
 const limitMs = 5_000;
-
-/** Result, by its key in `daemon/words/` (`network.test.…`), with its facts. */
-export interface NetworkTestResult {
-  readonly ok: boolean;
-  readonly said: NetworkTestCode;
-  readonly facts?: Readonly<Record<string, string | number>>;
-}
-
-export type NetworkTestCode =
-  | "name-found"
-  | "name-unknown"
-  | "name-silent"
-  | "time-right"
-  | "time-off"
-  | "time-silent"
-  | "time-refuses"
-  | "time-unsynchronised"
-  | "proxy-answers"
-  | "proxy-password"
-  | "proxy-refuses"
-  | "proxy-silent"
-  | "syslog-taken"
-  | "syslog-sent"
-  | "syslog-silent"
-  | "name-of-box"
-  | "name-elsewhere"
-  | "host-unknown";
 
 /** Looks a name up by this name server, or by the machine's own where none is named. */
 export async function tryName(name: string, server: string | undefined): Promise<NetworkTestResult> {
@@ -129,14 +102,6 @@ export async function tryProxy(proxy: string, target: string, clock: Clock): Pro
   if (status === 400 || status === 405 || status === 501)
     return { ok: false, said: "proxy-refuses", facts: { ...facts, status: String(status) } };
   return { ok: true, said: "proxy-answers", facts };
-}
-
-/** Host and port as people write them; IPv6 in brackets, or bare without a port. */
-export function hostAndPort(text: string, standard: number): { host: string; port: number } {
-  const trimmed = text.trim();
-  if (isIP(trimmed) === 6) return { host: trimmed, port: standard };
-  const [, host = trimmed, port] = /^\[?([^\]]*?)\]?(?::(\d{1,5}))?$/.exec(trimmed) ?? [];
-  return { host, port: port === undefined ? standard : Number(port) };
 }
 
 const addressOf = (host: string): Promise<string | undefined> =>

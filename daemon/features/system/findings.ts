@@ -1,5 +1,4 @@
 // Findings of a running box about itself, for `quoin doctor` and the console's home page.
-import { isPaymentFault } from "../../../devices/index.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { acmeSentence } from "../network/handlers/certificate.ts";
 import { covers } from "../network/certificates/names.ts";
@@ -22,9 +21,9 @@ import { listOverruns } from "../printers/handlers/drivers.ts";
 import { printerName, printerTitles } from "../../http/printer-titles.ts";
 import { problemSentence } from "../directories/handlers/sources.ts";
 import { unexplainedAnywhere } from "../printers/unexplained.ts";
-import type { DeviceCondition } from "../terminals/terminal-access.ts";
 import type { BoxStatus } from "./status.ts";
 import type { SystemContext } from "./service.ts";
+import { deviceFacts, deviceFinding } from "../terminals/device-finding.ts";
 
 /** Fill of the spool from which it is reported: an administrator has time to act before documents are refused. */
 const spoolFullPercent = 90;
@@ -412,27 +411,6 @@ function* devices(status: BoxStatus): Iterable<FindingFacts> {
       ...command,
     };
   }
-}
-
-const deviceFacts = ({ name, problem, state, debianPackage = "" }: DeviceCondition) => ({
-  name,
-  problem: problem ?? state,
-  package: debianPackage,
-});
-
-/** Sentence of the doctor about the condition of a device. */
-export const deviceSentence = (device: DeviceCondition, language: Language): string =>
-  fill(language, `doctor.${deviceFinding(device)}` as Key, deviceFacts(device));
-
-function deviceFinding({ state, fault, debianPackage }: DeviceCondition): string {
-  if (state === "absent") return "device-absent";
-  if (debianPackage !== undefined) return "device-package";
-  if (fault === "profile-missing") return "device-profile";
-  if (fault === "cards-empty" || fault === "card-lost" || isPaymentFault(fault)) return `device-${fault}`;
-  if (fault?.startsWith("reader-") || fault?.startsWith("pcscd-")) return `device-${fault}`;
-  if (fault === "ambiguous") return "device-ambiguous";
-  if (fault === "not-allowed") return "device-not-allowed";
-  return fault === "library-missing" ? "device-library" : "device-failed";
 }
 
 function* restored({ restores: { failure } }: SystemContext): Iterable<FindingFacts> {

@@ -33,7 +33,7 @@ interface SystemNeeds
     "printers" | "cardClaims" | "payments" | "copiers" | "upload" | "cluster" | "kept" | "restart"
   > {
   readonly signIn: SignInService;
-  readonly backup: BackupService;
+  readonly backup: Pick<BackupService, "restores">;
   readonly terminals: StartedTerminals["terminals"];
   readonly printing: Printing;
   readonly ledger: OpenLedger;
@@ -63,7 +63,7 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
   const service: SystemService = {
     ...others,
     ...signIn,
-    ...backup,
+    restores: backup.restores,
     updates,
     setup: await openSetup(core),
     firstRun: await openFirstRun(data),

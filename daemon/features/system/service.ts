@@ -25,7 +25,7 @@ export interface SystemService
     Pick<CopiersService, "copiers">,
     Pick<TerminalsService, "terminals">,
     Pick<JobsService, "upload">,
-    Pick<BackupService, "backup" | "takeBackup" | "restores"> {
+    Pick<BackupService, "restores"> {
   readonly status: () => BoxStatus | Promise<BoxStatus>;
   /** The code with which the first administrator claims the box. */
   readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;

@@ -14,7 +14,6 @@ import {
 import type { Accounting } from "../../accounting.ts";
 import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
 import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
-import type { BoxStatus } from "../system/status.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/reader-profile.ts";
@@ -117,7 +116,7 @@ export class BoxDevices implements Terminals {
     return this.#renewing;
   }
 
-  conditions(): BoxStatus["devices"] {
+  conditions(): readonly DeviceCondition[] {
     const without = this.#planned.withoutProfile.map(
       ({ name, profile }): DeviceCondition => ({
         name,

@@ -3,7 +3,7 @@ import type { DelegationsView } from "../routes/delegations.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { table } from "../../../cli/table.ts";
-import { login } from "../../people/cli/users.ts";
+import { login } from "../../../cli/arguments.ts";
 
 export const delegationCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("delegation", say(language, "cli.help.delegation"), (delegation) =>

@@ -6,7 +6,7 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { formatDuration } from "../../../words/format.ts";
 import { fill, type Key, type Language } from "../../../words/index.ts";
-import type { NetworkTestResult } from "../tests.ts";
+import type { NetworkTestResult } from "../../../runtime/network-test.ts";
 import type { ClockView, networkRoutes } from "../routes/network.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { NetworkContext } from "../service.ts";

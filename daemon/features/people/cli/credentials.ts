@@ -3,7 +3,8 @@ import { type Language, say } from "../../../words/index.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { firstLineOfInput } from "../../../cli/input.ts";
 import { untilOf } from "../../../cli/until.ts";
-import { login, person } from "./users.ts";
+import { person } from "./users.ts";
+import { login } from "../../../cli/arguments.ts";
 
 export const credentialCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli

@@ -13,6 +13,7 @@ import { amountOf } from "../../../cli/amounts.ts";
 import { narrowed, narrowing } from "../../../cli/narrowing.ts";
 import { facts, table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";
+import { login } from "../../../cli/arguments.ts";
 
 /** People asked for at once by `user list`: the box's own limit. */
 const pageOfUsers = 1000;
@@ -20,9 +21,6 @@ const pageOfUsers = 1000;
 /** Adds the commands `user` (also `users`) to the parser. */
 export const userCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["user", "users"], say(language, "cli.help.user"), (user) => userVerbs(user, run, language));
-
-/** Adds the required argument `login` to a command. */
-export const login = (y: Cli) => y.positional("login", { type: "string", demandOption: true });
 
 const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
   user

@@ -5,7 +5,7 @@ import { type Language, say } from "../../../words/index.ts";
 import type { PrivacyView } from "../routes/privacy.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
 import { facts } from "../../../cli/table.ts";
-import { login } from "../../people/cli/users.ts";
+import { login } from "../../../cli/arguments.ts";
 
 export const privacyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("privacy", say(language, "cli.help.privacy"), (privacy) => verbs(privacy, run, language));

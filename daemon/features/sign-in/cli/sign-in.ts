@@ -5,7 +5,7 @@ import { type Language, say } from "../../../words/index.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { firstLineOfInput } from "../../../cli/input.ts";
 import { table } from "../../../cli/table.ts";
-import { login } from "../../people/cli/users.ts";
+import { login } from "../../../cli/arguments.ts";
 
 export const signInCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli

@@ -1,6 +1,5 @@
-// Answers what runs here and what it is made of, and a backup to download.
+// What runs on this box, and which packages it is made of.
 import { statfs, readFile } from "node:fs/promises";
-import { isRefusal } from "../../../domain/refusal.ts";
 import { nodeVersion } from "../../../runtime/machine.ts";
 import type { aboutRoutes, PackageView } from "../routes/about.ts";
 import type { Handlers } from "../../../http/handler.ts";
@@ -29,13 +28,6 @@ export const aboutHandlers: Handlers<typeof aboutRoutes, SystemContext> = {
   },
 
   "GET /api/v1/about/packages": async () => ({ packages: await installedPackages() }),
-
-  "POST /api/v1/backup": async (deps, { body: { passphrase }, by, signal }) => {
-    const body = await deps.takeBackup(passphrase, signal);
-    if (isRefusal(body)) return body;
-    deps.log.info("a backup was taken away", { by: by.name });
-    return { name: "quoin.backup", type: "application/octet-stream", body };
-  },
 };
 
 /** Several times what a box has; a tree that grew beyond it is not read to its end. */

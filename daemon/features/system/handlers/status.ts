@@ -1,6 +1,5 @@
-// Status of the box, and its backup.
+// The status of the box, and its findings.
 import { isHeld } from "../../../domain/job.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
 import { printAddress } from "../../../runtime/addresses.ts";
 import type { boxRoutes, StatusView } from "../routes/status.ts";
 import type { BoxStatus } from "../status.ts";
@@ -15,11 +14,6 @@ export const boxHandlers: Handlers<typeof boxRoutes, SystemContext> = {
   "GET /api/v1/findings": async (deps, { language }) => ({
     findings: await findings(deps, await deps.status(), language),
   }),
-
-  "POST /api/v1/backups": async (deps, { body }) => {
-    const written = await deps.backup(body.file, body.passphrase);
-    return isRefusal(written) ? written : { file: body.file, ...written };
-  },
 };
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */

@@ -1,7 +1,7 @@
-// About: what runs here and what it is made of, and a backup to download.
+// What runs on this box, and which packages it is made of.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { passphrase, time } from "../../../http/schemas/shapes.ts";
+import { time } from "../../../http/schemas/shapes.ts";
 
 export const aboutView = z
   .object({
@@ -54,20 +54,5 @@ export const aboutRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     answer: z.object({ packages: z.array(packageView) }),
-  },
-  "POST /api/v1/backup": {
-    summary: {
-      en: "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
-      fr: "Une sauvegarde à emporter, scellée sous une phrase secrète : sans elle personne n'ouvre le fichier, pas même le boîtier",
-    },
-    subject: "box",
-    who: "operator",
-    permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
-    body: z.strictObject({ passphrase }),
-    answer: z.object({}),
-    file: true,
   },
 });

@@ -1,8 +1,8 @@
-// The box itself: its ledger, its health, its backup.
+// The status of the box, and its findings.
 import { z } from "zod";
 import { clockView } from "../../network/routes/network.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { longText, passphrase, time } from "../../../http/schemas/shapes.ts";
+import { time } from "../../../http/schemas/shapes.ts";
 import { verification } from "../../credit/routes/ledger.ts";
 
 export const statusView = z
@@ -81,24 +81,5 @@ export const boxRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     answer: z.object({ findings: z.array(finding) }),
-  },
-  "POST /api/v1/backups": {
-    summary: {
-      en: "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
-      fr: "Écrire une sauvegarde dans un fichier de cette machine ; sans phrase secrète, sa clé est tirée au sort et mise dans un fichier à côté",
-    },
-    subject: "box",
-    who: "owner",
-    permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
-    body: z.strictObject({ file: longText, passphrase: passphrase.exactOptional() }),
-    answer: z.object({
-      file: z.string(),
-      bytes: z.int(),
-      authority: z.string(),
-      key: z.string().exactOptional(),
-    }),
   },
 });

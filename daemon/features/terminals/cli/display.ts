@@ -4,7 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import { type Language, languageOf, say } from "../../../words/index.ts";
 import { Client } from "../../../cli/client.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { drawn, type MonitorPage } from "../../system/cli/monitor-page.ts";
+import { drawn, type MonitorPage } from "./monitor-page.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
 
 /** Adds `quoin display [terminal]`. */

@@ -10,7 +10,7 @@ import { type Language, say } from "../../../words/index.ts";
 import type { ReaderProfileView, readerRoutes } from "../routes/readers.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { refuseFields } from "../../../http/problems.ts";
-import { changeSettings } from "../../system/handlers/settings.ts";
+import { changeSettings } from "../../../http/change-settings.ts";
 import type { TerminalsContext } from "../service.ts";
 
 /** Time for a known card to be found and shown twice. */

@@ -5,7 +5,7 @@ import type { Terminal } from "../../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Language } from "../../../words/index.ts";
 import type { ScreenView, terminalRoutes, TerminalView } from "../routes/terminals.ts";
-import { deviceSentence } from "../../system/findings.ts";
+import { deviceSentence } from "../device-finding.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { TerminalsContext } from "../service.ts";

@@ -5,13 +5,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { type TestContext, test } from "node:test";
 import { ntpRequest, readNtp } from "../../../../daemon/features/network/sntp.ts";
-import {
-  hostAndPort,
-  tryBoxName,
-  tryName,
-  tryProxy,
-  tryTime,
-} from "../../../../daemon/features/network/tests.ts";
+import { tryBoxName, tryName, tryProxy, tryTime } from "../../../../daemon/features/network/tests.ts";
+import { hostAndPort } from "../../../../daemon/runtime/network-test.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { startNameServer, startTimeServer } from "../../../fakes/site-servers.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { renderUnicodeCompact } from "uqr";
-import { drawn } from "../../../../daemon/features/system/cli/monitor-page.ts";
+import { drawn } from "../../../../daemon/features/terminals/cli/monitor-page.ts";
 
 const link = "https://192.168.100.200/admin#code=ABCDE-23467";
 const sentence =

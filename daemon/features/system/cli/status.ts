@@ -1,0 +1,65 @@
+// Command `status`.
+import type { StatusView } from "../routes/status.ts";
+import { formatBytes } from "../../../words/format.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { deviceLabel, printerLabel } from "../../printers/cli/labels.ts";
+import { facts, table } from "../../../cli/table.ts";
+
+export const statusCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(
+    "status",
+    say(language, "cli.help.status"),
+    (y) => y,
+    run(async (context) => {
+      const status = await context.client.call("GET /api/v1/status", {});
+      return { value: status, lines: shown(context, status) };
+    }),
+  );
+
+function shown(context: Context, status: StatusView): string[] {
+  const { language } = context;
+  const pairs = facts([
+    [say(language, "thing.box"), `${status.name}  ${status.box}`],
+    [say(language, "cli.head.version"), status.version],
+    [say(language, "cli.head.since"), context.date(status.startedAt)],
+    [say(language, "home.printing"), status.ipp],
+    status.ipps === undefined ? undefined : [say(language, "home.printing-safe"), status.ipps],
+    ["HTTP", status.http],
+    [
+      say(language, "cli.head.jobs"),
+      say(language, "cli.jobs-now", {
+        held: status.jobs.held,
+        unclaimed: status.jobs.unclaimed,
+        printing: status.jobs.printing,
+      }),
+    ],
+    [say(language, "cli.head.users"), String(status.users)],
+    [
+      say(language, "cli.head.spool"),
+      say(language, "cli.of", {
+        part: formatBytes(language, status.spool.bytes),
+        whole: formatBytes(language, status.spool.most),
+      }),
+    ],
+    [say(language, "cli.head.store"), `${status.store.engine} ${status.store.revision}`],
+    [say(language, "cli.head.books"), `${status.books.rows} (+${status.books.behind})`],
+    status.books.verified === undefined
+      ? undefined
+      : [say(language, "cli.head.verified"), verified(context, status.books.verified)],
+  ]);
+  const printers = status.printers.map((printer) => [printer.name, printerLabel(language, printer)]);
+  const devices = status.devices.map((device) => [device.name, deviceLabel(language, device)]);
+  return [
+    ...pairs,
+    ...(printers.length === 0
+      ? []
+      : ["", ...table([say(language, "thing.printer"), say(language, "cli.head.state")], printers)]),
+    ...(devices.length === 0
+      ? []
+      : ["", ...table([say(language, "cli.head.device"), say(language, "cli.head.state")], devices)]),
+  ];
+}
+
+const verified = (context: Context, { at, sentence }: NonNullable<StatusView["books"]["verified"]>): string =>
+  [context.date(at), ...(sentence === undefined ? [] : [sentence])].join("  ");

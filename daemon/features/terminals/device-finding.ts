@@ -1,0 +1,26 @@
+// The finding of the doctor for a device that is not ready: its code, its facts and its sentence.
+import { isPaymentFault } from "../../../devices/index.ts";
+import type { Key } from "../../words/en.ts";
+import { fill, type Language } from "../../words/say.ts";
+import type { DeviceCondition } from "./terminal-access.ts";
+
+export const deviceFacts = ({ name, problem, state, debianPackage = "" }: DeviceCondition) => ({
+  name,
+  problem: problem ?? state,
+  package: debianPackage,
+});
+
+/** Sentence of the doctor about the condition of a device. */
+export const deviceSentence = (device: DeviceCondition, language: Language): string =>
+  fill(language, `doctor.${deviceFinding(device)}` as Key, deviceFacts(device));
+
+export function deviceFinding({ state, fault, debianPackage }: DeviceCondition): string {
+  if (state === "absent") return "device-absent";
+  if (debianPackage !== undefined) return "device-package";
+  if (fault === "profile-missing") return "device-profile";
+  if (fault === "cards-empty" || fault === "card-lost" || isPaymentFault(fault)) return `device-${fault}`;
+  if (fault?.startsWith("reader-") || fault?.startsWith("pcscd-")) return `device-${fault}`;
+  if (fault === "ambiguous") return "device-ambiguous";
+  if (fault === "not-allowed") return "device-not-allowed";
+  return fault === "library-missing" ? "device-library" : "device-failed";
+}
