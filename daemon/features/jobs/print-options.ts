@@ -4,15 +4,12 @@ import type { Job } from "../../domain/job.ts";
 import {
   checkOptionValues,
   optionChoices,
-  optionNames,
   type OptionValues,
-  valuesOffered,
   withOptionValues,
 } from "../../domain/option-choices.ts";
 import type { Capabilities } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { OptionChoiceView } from "../printers/routes/print-options.ts";
-import type { PrinterView } from "../printers/routes/printers.ts";
 import type { JobsContext } from "./service.ts";
 
 function printersOf({ accounting }: Pick<JobsContext, "accounting">, job: Job): readonly Capabilities[] {
@@ -31,18 +28,3 @@ export const changeJobOptions = (
   values: OptionValues,
 ): Ticket | Refusal =>
   checkOptionValues(values, printersOf(deps, job)) ?? withOptionValues(job.ticket, values);
-
-/** Describes the options of a printer, and the paper in its trays. */
-export function printerOptionsView(
-  printer: Capabilities,
-): Pick<PrinterView, "finishes" | "options" | "loaded"> {
-  const entries = optionNames
-    .map((name) => [name, [...valuesOffered([printer], name)]] as const)
-    .filter(([, values]) => values.length > 0);
-  const options: PrinterView["options"] = Object.fromEntries(entries);
-  return {
-    ...(options.staple || options.punch ? { finishes: true } : {}),
-    ...(entries.length > 0 ? { options } : {}),
-    ...(printer.loaded ? { loaded: [...printer.loaded] } : {}),
-  };
-}

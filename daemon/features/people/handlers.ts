@@ -9,6 +9,7 @@ import { visitHandlers } from "./handlers/visits.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { PeopleContext } from "./service.ts";
+import { userActHandlers } from "./handlers/user-acts.ts";
 
 export const handlers: Handlers<typeof routes, PeopleContext> = {
   ...guestHandlers,
@@ -17,5 +18,6 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   ...registrationHandlers,
   ...unitHandlers,
   ...userHandlers,
+  ...userActHandlers,
   ...visitHandlers,
 };

@@ -6,6 +6,7 @@ import { registrationRoutes } from "./routes/registration.ts";
 import { unitRoutes } from "./routes/units.ts";
 import { userRoutes } from "./routes/users.ts";
 import { visitRoutes } from "./routes/visits.ts";
+import { userActRoutes } from "./routes/user-acts.ts";
 
 export const routes = {
   ...guestRoutes,
@@ -14,5 +15,6 @@ export const routes = {
   ...registrationRoutes,
   ...unitRoutes,
   ...userRoutes,
+  ...userActRoutes,
   ...visitRoutes,
 };

@@ -14,7 +14,7 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { LoggedPrint, PrintLog, SkippedLine } from "./logged-print.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { PrintLogAnswer } from "./routes/print-servers.ts";
-import { freeName } from "../printers/handlers/discovery.ts";
+import { freeName } from "../../domain/free-name.ts";
 import type { PrintServersContext } from "./service.ts";
 
 /** Lines that the answer quotes for each reason. */

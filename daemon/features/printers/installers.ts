@@ -12,7 +12,7 @@ import { powershellScript } from "./installers/powershell-script.ts";
 import { shellScript } from "./installers/shell-script.ts";
 import { fill, type Language, say } from "../../words/index.ts";
 import { printAddress } from "../../runtime/addresses.ts";
-import { personalUri } from "./handlers/my-addresses.ts";
+import { personalUri } from "./addresses.ts";
 import type { PrintersContext } from "./service.ts";
 
 /** A queue as one device is to reach it. */

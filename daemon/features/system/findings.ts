@@ -17,7 +17,7 @@ import { standstillSentence } from "../../words/standstill.ts";
 import { supplyName } from "../../words/supplies.ts";
 import { mistakeFindings } from "../credit/handlers/book-mistakes.ts";
 import type { FindingView } from "./routes/status.ts";
-import { listOverruns } from "../printers/handlers/drivers.ts";
+import { listOverruns } from "../printers/overruns.ts";
 import { printerName, printerTitles } from "../../http/printer-titles.ts";
 import { problemSentence } from "../directories/handlers/sources.ts";
 import { unexplainedAnywhere } from "../printers/unexplained.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { jobLabel } from "../../../daemon/features/printers/cli/labels.ts";
+import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";

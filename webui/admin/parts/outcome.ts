@@ -1,5 +1,5 @@
 // Sentence about one act on many things: how many were done, and which were refused, with the reason.
-import type { DoneView } from "../../../daemon/features/jobs/routes/acts.ts";
+import type { DoneView } from "../../../daemon/http/schemas/acts.ts";
 import type { Key, Values } from "../../../daemon/words/index.ts";
 
 interface Words {

@@ -2,7 +2,7 @@
 import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
 import { IconChevronDown, IconCoins } from "@tabler/icons-react";
 import { useState } from "react";
-import type { UserAct } from "../../../daemon/features/jobs/routes/acts.ts";
+import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask, newKey } from "../../shared/api.ts";

@@ -5,7 +5,7 @@ import { isName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
 import type { invitationRoutes } from "../routes/invitations.ts";
-import { freeName } from "../../printers/handlers/discovery.ts";
+import { freeName } from "../../../domain/free-name.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { ClusterContext } from "../service.ts";
 

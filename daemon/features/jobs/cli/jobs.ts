@@ -8,7 +8,7 @@ import { reviewSentence } from "../../../words/reasons.ts";
 import { fill } from "../../../words/say.ts";
 import { BoxUnreachable } from "../../../cli/client.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { jobLabel } from "../../printers/cli/labels.ts";
+import { jobLabel } from "./labels.ts";
 import { amountOf } from "../../../cli/amounts.ts";
 import { narrowed, narrowing } from "../../../cli/narrowing.ts";
 import { type Align, facts, table } from "../../../cli/table.ts";

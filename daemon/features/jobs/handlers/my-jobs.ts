@@ -22,7 +22,7 @@ import type { PrinterCondition } from "../../../printing/printers/printer-monito
 import type { Handlers } from "../../../http/handler.ts";
 import { type JobRef, jobId, liveJob, unknownJob } from "../job-refs.ts";
 import { canKeep, deleteSoon, isToBeDeleted, keepJob, stopJob } from "../job-stop.ts";
-import { jobView } from "./jobs.ts";
+import { jobView } from "../job-view.ts";
 import { fieldView } from "./job-fields.ts";
 import { isOnSite } from "../../../http/on-site.ts";
 import { changeJobOptions, listJobOptions } from "../print-options.ts";

@@ -8,7 +8,7 @@ import type { RuleBook } from "../../../domain/rule.ts";
 import type { Language } from "../../../words/index.ts";
 import type { limitRoutes, QuotaLineView, QuotaView, RulesView } from "../routes/limits.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { knownPrinterGroup } from "../../printers/handlers/printers.ts";
+import { knownPrinterGroup } from "../../printers/printer-groups.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { LimitsContext } from "../service.ts";
 

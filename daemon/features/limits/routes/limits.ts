@@ -1,7 +1,6 @@
 // Quotas, access rights and print rules.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { timePattern } from "../../../domain/hours.ts";
 import { quotaUnits } from "../../../domain/quota.ts";
 import { functions } from "../../../domain/right.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -16,6 +15,7 @@ import {
   typedLogin,
   version,
 } from "../../../http/schemas/shapes.ts";
+import { hours } from "../../../http/schemas/hours.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
 /** Login of a user, or the name of a group, a department or an activity. */
@@ -74,12 +74,6 @@ const rightsRow = z.object({
 
 const count = z.int().min(0).max(1_000_000);
 const names = z.array(text).min(1).max(50);
-const clock = z.string().regex(timePattern);
-export const hours = z.strictObject({
-  from: clock,
-  to: clock,
-  days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional(),
-});
 
 /** Conditions and actions with the shapes of names and money: what is read is turned into them, and answers are plain. */
 const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(

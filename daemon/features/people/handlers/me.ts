@@ -10,7 +10,7 @@ import type { MeView, MyPrinterView, myRoutes } from "../routes/me.ts";
 import { creditParts } from "../../credit/credit-parts.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { queueAddresses } from "../../printers/handlers/queues.ts";
+import { queueAddresses } from "../../printers/addresses.ts";
 import { endSessions } from "../../sign-in/handlers/session.ts";
 import type { PeopleContext } from "../service.ts";
 

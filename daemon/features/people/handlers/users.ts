@@ -12,7 +12,7 @@ import type { userRoutes, UserView } from "../routes/users.ts";
 import { creditParts } from "../../credit/credit-parts.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { asked, cursorOf } from "../../../http/lists.ts";
-import { personalUri } from "../../printers/handlers/my-addresses.ts";
+import { personalUri } from "../../printers/addresses.ts";
 import { endSessions } from "../../sign-in/handlers/session.ts";
 import { noSuchUser, withAnybody, withUser } from "../../../http/find-user.ts";
 import type { PeopleContext } from "../service.ts";

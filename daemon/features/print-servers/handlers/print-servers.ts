@@ -9,7 +9,7 @@ import { countingScript, redirectScript, undoScript } from "../windows-scripts.t
 import { decodeText } from "../../../runtime/text.ts";
 import { say } from "../../../words/index.ts";
 import type { printServerRoutes } from "../routes/print-servers.ts";
-import { freeName } from "../../printers/handlers/discovery.ts";
+import { freeName } from "../../../domain/free-name.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { authorityOf } from "../../printers/installers.ts";
 import { countLog } from "../print-logs.ts";

@@ -1,37 +1,12 @@
-// Names of the box's keywords for people: states of jobs, printers and devices, kinds of rows. Programs read the keywords (`--json`).
-import type { JobView } from "../../jobs/routes/jobs.ts";
+// Names of the box's keywords for people: states of printers and devices, kinds of rows. Programs read the keywords (`--json`).
 import type { PrinterView } from "../routes/printers.ts";
 import type { QueueView } from "../routes/queues.ts";
-import { awayText } from "../../../words/away.ts";
 import { reasonsSentence } from "../../../words/reasons.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";
 
 /** A keyword that has no words yet is better shown than hidden. */
 const labelled = (language: Language, key: string, keyword: string): string =>
   isKey(key) ? fill(language, key, {}) : keyword;
-
-/** Says a job's state in words: how it ended, why it is held, or that it prints. */
-export function jobLabel(language: Language, job: JobView, zone?: string): string {
-  if (job.endedAt !== undefined) return endLabel(language, job);
-  if (job.held) {
-    const problem = `problem.${job.problem}`;
-    if (isKey(problem)) return fill(language, problem, {});
-    if (job.login === undefined) return say(language, "job.unclaimed");
-    if (job.away) return `${job.away.box}: ${awayText(language, job.away, zone)}`;
-    return say(
-      language,
-      job.impressions === undefined && job.problem === undefined ? "job.checking" : "job.waiting",
-    );
-  }
-  if (job.state === "processing") return say(language, "job.printing");
-  return say(language, job.state === "processing-stopped" ? "job.stopped" : "job.waiting");
-}
-
-function endLabel(language: Language, { state, impressions = 0 }: JobView): string {
-  if (state === "completed") return say(language, "job.printed");
-  if (impressions > 0) return say(language, "job.partly-printed");
-  return say(language, state === "canceled" ? "job.deleted" : "job.not-printed");
-}
 
 /** Says a printer's state in words, followed by its reasons. */
 export const printerLabel = (

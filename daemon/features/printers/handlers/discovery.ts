@@ -5,6 +5,7 @@ import { reasonSentence } from "../../../words/reasons.ts";
 import type { discoveryRoutes, FoundPrinter } from "../routes/discovery.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { PrintersContext } from "../service.ts";
+import { freeName } from "../../../domain/free-name.ts";
 
 export const discoveryHandlers: Handlers<typeof discoveryRoutes, PrintersContext> = {
   "GET /api/v1/discovery/printers": async (deps, { query }) => ({
@@ -74,21 +75,3 @@ const placeOf = (uri: string): string => {
   const { hostname, port, pathname, search } = new URL(uri.replace(/^ipps?:/i, "http:"));
   return `${hostname}:${port === "" ? "631" : port}${search.startsWith("?serial=") ? search : pathname}`;
 };
-
-const longestName = 32;
-
-/** Salle des profs → salle-des-profs; salle-des-profs-2 where that is taken. */
-export function freeName(text: string, taken: ReadonlySet<string>): string {
-  const plain = text
-    .normalize("NFD")
-    .replace(/\p{M}+/gu, "")
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, "-")
-    .slice(0, longestName)
-    .replace(/^-+|-+$/g, "");
-  const base = plain === "" ? "printer" : plain;
-  for (let n = 1; ; n++) {
-    const name = n === 1 ? base : `${base}-${n}`;
-    if (!taken.has(name)) return name;
-  }
-}

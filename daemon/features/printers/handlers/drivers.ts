@@ -1,6 +1,5 @@
 // Makers' drivers: inspects trial pages, and lists and clears overruns.
 import { billedFacts } from "../../../domain/blank-backs.ts";
-import { defined } from "../../../domain/defined.ts";
 import { impressionsInCopy, asAsked, copiesOf, pack, plainTicket } from "../../../domain/document.ts";
 import type { JobId, PrinterName } from "../../../domain/ids.ts";
 import { mayPassAsOriginal } from "../../../domain/original.ts";
@@ -10,9 +9,10 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { piecesOf } from "../../../printing/documents/convert/printable.ts";
 import { holdDocument } from "../../../printing/documents/inspect/held-document.ts";
 import { recognize } from "../../../printing/documents/sniff.ts";
-import type { driverRoutes, OverrunView, QueueDriverView } from "../routes/drivers.ts";
+import type { driverRoutes, QueueDriverView } from "../routes/drivers.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { PrintersContext } from "../service.ts";
+import { listOverruns } from "../overruns.ts";
 
 /** Limit of a trial file. Three pages as a colour raster have some MB. */
 const maxTrialBytes = 64 * 1024 * 1024;
@@ -46,16 +46,6 @@ export const driverHandlers: Handlers<typeof driverRoutes, PrintersContext> = {
   "DELETE /api/v1/overruns/{job}": ({ accounting }, { params, by }) =>
     accounting.propose({ name: "clear-overrun", job: params.job as JobId, by }),
 };
-
-/** Lists the overruns, the newest first. */
-export const listOverruns = ({ accounting }: Pick<PrintersContext, "accounting">): OverrunView[] =>
-  accounting
-    .ask({ name: "overruns" })
-    .map(({ user, ...overrun }) => ({
-      ...overrun,
-      ...defined({ login: user && accounting.ask({ name: "user", id: user })?.login }),
-    }))
-    .reverse();
 
 /** The driver of a request as the state keeps it; `setQueue` adds the printers' models. */
 export function driverOfRequest(

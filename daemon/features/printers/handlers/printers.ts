@@ -1,7 +1,6 @@
 // Printers: their settings, their capabilities, their way of counting.
 import { defined } from "../../../domain/defined.ts";
 import { trustedCapabilities } from "../../../domain/format-support.ts";
-import { plain } from "../../../domain/plain.ts";
 import type { Printer, SnmpReader } from "../../../domain/printing.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { addressFrom } from "../../../printing/printers/drivers/registry.ts";
@@ -13,10 +12,11 @@ import { sentence } from "../../../words/refusals.ts";
 import type { PrinterView, printerRoutes } from "../routes/printers.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { printerOptionsView } from "../../jobs/print-options.ts";
+import { printerOptionsView } from "../views.ts";
 import { readAccounting } from "../printer-accounting.ts";
 import { unexplained } from "../unexplained.ts";
 import type { PrintersContext } from "../service.ts";
+import { knownPrinterGroup } from "../printer-groups.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = {
   "GET /api/v1/printers": async (deps) => {
@@ -123,16 +123,6 @@ export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = 
       : refuse("no-such-thing", { kind: "printer", name: params.printer });
   },
 };
-
-/** Group of printers with this name, as it was written first: without regard to capitals and accents. */
-export const knownPrinterGroup = (
-  { accounting }: Pick<PrintersContext, "accounting">,
-  name: string,
-): string | undefined =>
-  accounting
-    .ask({ name: "printers" })
-    .flatMap(({ groups = [] }) => groups)
-    .find((group) => plain(group) === plain(name));
 
 const unreadable = (language: Language, { name, snmp }: PrinterCondition): string | undefined =>
   snmp && say(language, "doctor.printer-snmp", { name, reason: reasonSentence(language, snmp) ?? snmp });

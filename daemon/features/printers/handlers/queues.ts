@@ -8,6 +8,7 @@ import type { QueueView, queueRoutes } from "../routes/queues.ts";
 import { driverOfRequest, originalsView } from "./drivers.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { PrintersContext } from "../service.ts";
+import { queueAddresses } from "../addresses.ts";
 
 export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
   "GET /api/v1/queues": async (deps) => {
@@ -76,18 +77,6 @@ export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
       ? refuse("still-in-use", { kind: "queue", name: queue })
       : accounting.propose({ name: "remove-queue", by, queue }),
 };
-
-/** Over TLS where the box has it. */
-export async function queueAddresses({
-  accounting,
-  addresses,
-}: Pick<PrintersContext, "accounting" | "addresses">) {
-  const { ipp, ipps } = addresses();
-  const usual = accounting.ask({ name: "default-queue" })?.name;
-  return accounting
-    .ask({ name: "queues" })
-    .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
-}
 
 /** One that holds only what is new stays so when the rest of it is changed. */
 const pausing = (paused: boolean, before: Queue | undefined): Pick<Queue, "pausedSince"> => ({

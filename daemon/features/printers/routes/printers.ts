@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { codeMakes } from "../../../domain/accounting-code.ts";
 import { paperStates } from "../../../domain/paper-level.ts";
-import { hours } from "../../limits/routes/limits.ts";
+import { hours } from "../../../http/schemas/hours.ts";
 import { loadedTray } from "./print-options.ts";
 import {
   done,

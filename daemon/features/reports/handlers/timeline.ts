@@ -21,7 +21,7 @@ import type { TimelineQuery, TimelineRow } from "../../../books/index.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { boxOf } from "../../jobs/job-refs.ts";
 import { isToBeDeleted } from "../../jobs/job-stop.ts";
-import { jobView } from "../../jobs/handlers/jobs.ts";
+import { jobView } from "../../jobs/job-view.ts";
 import { moneyOf } from "../../credit/refunds.ts";
 import { withFormer } from "../../../http/find-user.ts";
 import type { ReportsContext } from "../service.ts";

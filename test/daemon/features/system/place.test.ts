@@ -1,7 +1,7 @@
 // Tests the routes of the first run: printers around, the network and its tests, the clock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { freeName } from "../../../../daemon/features/printers/handlers/discovery.ts";
+import { freeName } from "../../../../daemon/domain/free-name.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { ask, served } from "../../http/asking.ts";
 

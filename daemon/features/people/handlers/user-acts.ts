@@ -1,0 +1,13 @@
+// Applies one act to many users.
+import type { UserId } from "../../../domain/ids.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import type { userActRoutes } from "../routes/user-acts.ts";
+import { actOnUsers, amountOfUserAct, measureUserAct } from "../user-acts.ts";
+
+export const userActHandlers: Handlers<typeof userActRoutes> = {
+  "POST /api/v1/users/acts": {
+    measure: (core, { body }) => measureUserAct(core, body.users, body.what),
+    amount: (_, { body }) => amountOfUserAct(body.users, body.what),
+    handle: (core, { body, ...request }) => actOnUsers(core, body.users as UserId[], body.what, request),
+  },
+};

@@ -1,0 +1,38 @@
+// One act on many users at once. The answer names those for whom it was refused.
+import { defineRoutes } from "../../../http/route.ts";
+import { actResult, maxActTargets } from "../../../http/schemas/acts.ts";
+import { z } from "zod";
+import { unitKinds } from "../../../domain/unit.ts";
+import { amount, groupNames, text } from "../../../http/schemas/shapes.ts";
+
+const userAct = z.discriminatedUnion("act", [
+  z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),
+  z.strictObject({ act: z.literal("department"), department: z.string().trim().max(200) }),
+  z.strictObject({ act: z.literal("groups"), groups: groupNames }),
+  /** Belongs to a site, group, department or activity from now on, or no longer. */
+  z.strictObject({ act: z.enum(["join", "leave"]), kind: z.enum(unitKinds), unit: text }),
+  z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
+  z.strictObject({ act: z.literal("top-up"), amount, reason: text }),
+  z.strictObject({ act: z.literal("adjust"), amount, reason: text }),
+]);
+export type UserAct = z.output<typeof userAct>;
+
+export const userActRoutes = defineRoutes({
+  "POST /api/v1/users/acts": {
+    summary: {
+      en: "Close several people, set their units or limit, or move credit of each",
+      fr: "Fermer plusieurs comptes, en fixer les groupes ou la limite, ou en déplacer le crédit",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
+    body: z.strictObject({
+      users: z.array(z.string().min(1).max(64)).min(1).max(maxActTargets),
+      what: userAct,
+    }),
+    answer: actResult,
+  },
+});

@@ -1,0 +1,14 @@
+// Jobs of which a printer printed more pages than the box had counted.
+import { defined } from "../../domain/defined.ts";
+import type { OverrunView } from "./routes/drivers.ts";
+import type { Core } from "../../core.ts";
+
+/** Lists the overruns, the newest first. */
+export const listOverruns = ({ accounting }: Pick<Core, "accounting">): OverrunView[] =>
+  accounting
+    .ask({ name: "overruns" })
+    .map(({ user, ...overrun }) => ({
+      ...overrun,
+      ...defined({ login: user && accounting.ask({ name: "user", id: user })?.login }),
+    }))
+    .reverse();

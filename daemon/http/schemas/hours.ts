@@ -1,0 +1,10 @@
+// Times of day on some days of the week, for rules and for opening hours of printers.
+import { z } from "zod";
+import { timePattern } from "../../domain/hours.ts";
+
+const clock = z.string().regex(timePattern);
+export const hours = z.strictObject({
+  from: clock,
+  to: clock,
+  days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional(),
+});
