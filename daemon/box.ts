@@ -1,4 +1,5 @@
 // The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing here decides anything.
+import type { RestoreInput } from "./domain/backup.ts";
 import { openOutgoing } from "./outgoing.ts";
 import { type ClockWatch, watchClock } from "./runtime/clock-watch.ts";
 import { join } from "node:path";
@@ -37,7 +38,6 @@ import {
   recordRestore,
   repeatErasuresAfterRestore,
   restoreBox as restoreInto,
-  type RestoreInput,
   type RestoreState,
   restoreStateOf,
   settle,

@@ -286,7 +286,6 @@ export {
   prepareIn,
   recordRestore,
   restoreBox,
-  type RestoreInput,
   type RestoreState,
   restoreStateOf,
   settle,

@@ -18,7 +18,7 @@ import { clusterView } from "./view.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Halt } from "../domain/cut-off.ts";
 import type { Language } from "../words/index.ts";
-import type { ClusterView } from "../features/cluster/routes/cluster.ts";
+import type { ClusterView } from "../domain/cluster-view.ts";
 
 export interface BoxesServiceParts {
   readonly box: BoxId;

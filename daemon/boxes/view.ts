@@ -1,5 +1,5 @@
 // The cluster as administrators see it: every box with a sentence that says what works there now.
-import type { ClusterBoxView, ClusterView } from "../features/cluster/routes/cluster.ts";
+import type { ClusterBoxView, ClusterView } from "../domain/cluster-view.ts";
 import { type BoxRecord, type BoxRole, upgradeOf } from "../domain/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { Halt } from "../domain/cut-off.ts";

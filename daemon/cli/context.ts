@@ -8,7 +8,7 @@ import { defined } from "../domain/defined.ts";
 import { money, showMoney } from "../domain/money.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
-import type { RestoreInput, RestoredBackup } from "../features/backup/restore/restore.ts";
+import type { RestoreInput, RestoredBackup } from "../domain/backup.ts";
 import { formatDate, formatMoney } from "../words/format.ts";
 import { type Language, languages } from "../words/index.ts";
 import { Client, type Target } from "./client.ts";

@@ -2,7 +2,7 @@
 import { AssertionError } from "node:assert";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/features/cluster/routes/cluster.ts";
+import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";

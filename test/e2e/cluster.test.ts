@@ -1,7 +1,7 @@
 // Tests a cluster with real daemons and real etcd: founded, joined, voting; what one box does the others know; one of three dies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ClusterBoxView } from "../../daemon/features/cluster/routes/cluster.ts";
+import type { ClusterBoxView } from "../../daemon/domain/cluster-view.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { quoin, quoinHere } from "../daemon/cli/quoin.ts";

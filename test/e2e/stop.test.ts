@@ -2,7 +2,7 @@
 // once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TimelineEntry } from "../../daemon/features/reports/routes/timeline.ts";
+import type { TimelineEntry } from "../../daemon/http/schemas/timeline.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { quoinHere } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";

@@ -1,7 +1,7 @@
 // Real boxes with real etcd, each of which can be killed, paused and cut off; and one printer, whose paper log tells the truth.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/features/cluster/routes/cluster.ts";
+import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
 import { defined } from "../../daemon/domain/defined.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";

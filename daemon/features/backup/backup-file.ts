@@ -7,13 +7,14 @@ import { dirname, join } from "node:path";
 import type { Books } from "../../books/index.ts";
 import { authorityOfCluster } from "../../boxes/identity-files.ts";
 import { isKept } from "../network/certificates/kept.ts";
-import type { BoxId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
 import { ownName as settingsName } from "../../settings.ts";
 import { type Authority, fingerprintOf, signatureOf } from "./authority.ts";
 import { saltBytes, seal } from "./seal.ts";
+import type { JournalPosition, Moment } from "../../boxes/backup-moment.ts";
+import { keyBeside } from "../../domain/backup.ts";
 
 /** Raised when older versions would misread the lines. 1: neither signed nor sealed. */
 export const backupFormat = 2;
@@ -29,25 +30,6 @@ export interface BackupHead {
   readonly version: string;
   /** Certificate of its signer, in PEM. Absent in format 1. */
   readonly authority?: string;
-}
-
-/**
- * State and ledger of one moment. The ledger is cut where the state is: a row made later would meet, after a restore, another row of the
- * same id. What is not in the ledger yet is still in the outbox, which is part of the state; a row in both is known by its id.
- */
-export interface Moment {
-  /** Number of rows in the ledger, from the first. */
-  readonly rows: number;
-  /** Progress of the boxes' journals. */
-  readonly journals: readonly JournalPosition[];
-  readonly state: AsyncIterable<string>;
-}
-
-/** Last journal entry in this backup, and in the one before. */
-export interface JournalPosition {
-  readonly box: BoxId;
-  readonly held: number;
-  readonly safe: number;
 }
 
 export interface BackupParts {
@@ -118,9 +100,6 @@ export async function backupBox(
     underWay.delete(file);
   }
 }
-
-/** Path of the key of a backup that was made without a passphrase. */
-export const keyBeside = (file: string): string => `${file}.key`;
 
 /** Draws a key of letters and digits that are not mistaken for one another; 150 bits. */
 export function recoveryKey(random: Random): string {

@@ -5,11 +5,18 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import type { Accounting } from "../../accounting.ts";
-import type { BackupResult } from "./backup-file.ts";
+import { backupBox, type BackupResult } from "./backup-file.ts";
+import { momentOf } from "../../boxes/backup-moment.ts";
 import { NightlyBackups, type NightlyBackupsParts } from "./nightly-backups.ts";
 import { rememberBackup } from "../privacy/backup-files.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { BackupContext } from "./service.ts";
+import { authorityOf } from "./authority.ts";
+import type { Books } from "../../books/index.ts";
+import type { BoxId } from "../../domain/ids.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Random } from "../../runtime/random.ts";
+import type { Engine } from "../../boxes/engine.ts";
 
 /** File of a download in the data directory, while it is made; a crash leaves at most one. */
 const takenName = "taken.backup";
@@ -109,3 +116,29 @@ async function taken(file: string, signal: AbortSignal): Promise<Readable> {
   else signal.addEventListener("abort", leave, { once: true });
   return input;
 }
+
+interface FileBackupParts {
+  readonly data: string;
+  readonly box: BoxId;
+  readonly config: { readonly box: { readonly name: string } };
+  readonly version: string;
+  readonly engine: Engine;
+  readonly books: Books;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** Into a new file of this machine. */
+export const backupsTo =
+  ({ engine, config, version, ...parts }: FileBackupParts) =>
+  (file: string, passphrase?: string): Promise<BackupResult | Refusal> => {
+    const { data, box, books, clock } = parts;
+    const boxName = config.box.name;
+    const made = () => ({ madeAt: clock.now(), box, name: boxName, version });
+    const authority = () => authorityOf(data, { ...parts, boxName });
+    return backupBox(
+      file,
+      { ...parts, made, authority, moment: () => momentOf(engine, books, clock) },
+      passphrase,
+    );
+  };

@@ -2,8 +2,7 @@
 import type { BackupService } from "./service.ts";
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
-import { backupsTo } from "../../boxes/backup.ts";
-import { backupsOf, nightlyBackupsOf } from "./backups.ts";
+import { backupsOf, backupsTo, nightlyBackupsOf } from "./backups.ts";
 import { type RestoreParts, restoresOf } from "./restores.ts";
 
 export { handlers } from "./handlers.ts";
@@ -13,7 +12,6 @@ export {
   prepareIn,
   recordRestore,
   restoreBox,
-  type RestoreInput,
   type RestoreState,
   restoreStateOf,
   settle,

@@ -1,7 +1,7 @@
 // Copiers beside terminals.
 import type { CodedPerson } from "./codes/contract.ts";
 import { type CounterFile, readCounterFile } from "./codes/counters.ts";
-import { copierCodeOf, giveCopierCodes } from "./codes/people.ts";
+import { copierCodeOf, giveCopierCodes } from "../../printing/printers/copier-codes.ts";
 import { codeMakerNamed } from "./codes/registry.ts";
 import type { CopierPoint } from "./copier-point.ts";
 import { featuresOf } from "./counts.ts";
@@ -15,7 +15,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
-import { csvCell } from "../reports/csv.ts";
+import { csvCell } from "../../runtime/sheets/csv-cell.ts";
 import { fullCopierTrialFrom } from "../../state/levels.ts";
 import { say } from "../../words/index.ts";
 import type { CopierView, routes } from "./routes.ts";

@@ -1,7 +1,7 @@
 // Remembers the backups that this box wrote: the list of erased people is kept beside them, and old ones are deleted.
 import { readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { keyBeside } from "../backup/backup-file.ts";
+import { keyBeside } from "../../domain/backup.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { type ErasedList, keepErased } from "./erasing.ts";
 

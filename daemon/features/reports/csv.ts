@@ -3,6 +3,7 @@ import { type Language, locales } from "../../words/say.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import type { ColumnKind } from "./definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
+import { csvCell } from "../../runtime/sheets/csv-cell.ts";
 
 const separators: Readonly<Record<Language, string>> = { fr: ";", en: "," };
 /** Without it a spreadsheet takes UTF-8 for something older. */
@@ -66,10 +67,4 @@ function figure(value: number | null, kind: ColumnKind = "count", language: Lang
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,
   });
-}
-
-/** Names are typed by people: read as a formula, they would act on the computer that opens the file. */
-export function csvCell(typed: string): string {
-  const inert = /^[=+\-@\t\r]/.test(typed) ? `'${typed}` : typed;
-  return /[";,\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
 }

@@ -1,28 +1,14 @@
 // A report as a PDF: the site's name, a bar for each of the largest lines, and the whole table.
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
-import pdfmake, { type Content } from "pdfmake";
+import type { Content } from "pdfmake";
 import { dateOf, momentOf } from "../../runtime/clock.ts";
 import { formatDay } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { barOf, cellsOf, cellText } from "./cells.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
+import { accent, drawn, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 
 const mostBars = 12;
 const barWidth = 360;
-export const ink = "#1c2433";
-export const accent = "#0f766e";
-export const faint = "#94a3b8";
-
-const fonts = join(dirname(fileURLToPath(import.meta.resolve("pdfmake/package.json"))), "fonts/Roboto");
-pdfmake.addFonts({
-  Roboto: { normal: join(fonts, "Roboto-Regular.ttf"), bold: join(fonts, "Roboto-Medium.ttf") },
-});
-pdfmake.setUrlAccessPolicy(() => false);
-pdfmake.setLocalAccessPolicy((path) => path.startsWith(fonts));
-
-/** The font has no narrow no-break space. */
-export const drawn = (text: string): string => text.replaceAll("\u202f", "\u00a0");
 
 /** Lays a report out as a PDF, under the name of the site. */
 export async function pdfOf(table: ReportTable, language: Language, site: string): Promise<Uint8Array> {
@@ -59,7 +45,7 @@ export async function pdfOf(table: ReportTable, language: Language, site: string
     },
     ...table.notes.map((note) => ({ text: drawn(note), color: faint, margin: [0, 8, 0, 0] })),
   ];
-  const document = pdfmake.createPdf({
+  return renderPdf({
     pageSize: "A4",
     pageOrientation: "landscape",
     pageMargins: [36, 36, 36, 40],
@@ -73,7 +59,6 @@ export async function pdfOf(table: ReportTable, language: Language, site: string
     }),
     content,
   });
-  return document.getBuffer();
 }
 
 /** Bars of the largest lines. */

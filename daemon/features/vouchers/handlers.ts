@@ -8,7 +8,7 @@ import { mostAddedAtOnce, shownCode, type VoucherBatch } from "../../domain/vouc
 import { ignoredColumns } from "../../runtime/sheets/table.ts";
 import { planVouchers, type VoucherPlan } from "./voucher-import.ts";
 import { codesOf, voucherIndex } from "./codes.ts";
-import { voucherSheets } from "../reports/files.ts";
+import { voucherSheets } from "./voucher-sheets-file.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { VoucherBatchView, routes } from "./routes.ts";

@@ -1,10 +1,10 @@
 // Vouchers as a PDF: cards to cut, eighteen on a page.
-import pdfmake, { type Content } from "pdfmake";
+import type { Content } from "pdfmake";
 import type { Money } from "../../domain/money.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import { formatDay, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import { drawn, faint, ink } from "../reports/pdf.ts";
+import { drawn, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 
 export interface VoucherSheetOrder {
   readonly codes: readonly string[];
@@ -27,7 +27,7 @@ export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
   const rows = Array.from({ length: Math.ceil(codes.length / columns) }, (_, i) =>
     Array.from({ length: columns }, (_, j) => card(order, codes[i * columns + j])),
   );
-  const document = pdfmake.createPdf({
+  return renderPdf({
     pageSize: "A4",
     pageMargins: [24, 30, 24, 24],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
@@ -49,7 +49,6 @@ export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
       },
     ],
   });
-  return document.getBuffer();
 }
 
 function card(

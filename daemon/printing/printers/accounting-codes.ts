@@ -1,7 +1,7 @@
 // Gives every print its printer's accounting code: the payer's where the printer wants that, else the printer's own, which also serves for
 // test pages, calibration and cover sheets.
 import type { Accounting } from "../../accounting.ts";
-import { copierCodeOf } from "../../features/copiers/codes/people.ts";
+import { copierCodeOf } from "./copier-codes.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
 import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";

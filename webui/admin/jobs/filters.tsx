@@ -2,7 +2,7 @@
 import { Group, Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
-import type { TimelineEntry } from "../../../daemon/features/reports/routes/timeline.ts";
+import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { defined } from "../../shared/defined.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { dayAfter, momentIn } from "../../shared/zone.ts";

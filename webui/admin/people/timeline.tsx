@@ -3,7 +3,7 @@ import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { TimelineEntry } from "../../../daemon/features/reports/routes/timeline.ts";
+import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

@@ -1,13 +1,13 @@
 // Commands `backup` and `restore`.
 import { resolve } from "node:path";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { type Language, say } from "../../../words/index.ts";
 import { existsSync } from "node:fs";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
 import { formatBytes } from "../../../words/format.ts";
-import type { RestoredBackup } from "../restore/restore.ts";
+import type { RestoredBackup } from "../../../domain/backup.ts";
+import { type Language, say } from "../../../words/index.ts";
 import { httpStatus, sentence } from "../../../words/refusals.ts";
 import { ProblemAnswer } from "../../../cli/client.ts";
 import { firstLineOfInput } from "../../../cli/input.ts";

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import { knownAuthority } from "../authority.ts";
 import { UnusableBackup } from "../flaw.ts";
-import { keyBeside } from "../backup-file.ts";
+import { keyBeside, type RestoredBackup, type RestoreInput } from "../../../domain/backup.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, CommandId } from "../../../domain/ids.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
@@ -36,21 +36,6 @@ export { UnusableBackup } from "../flaw.ts";
 export interface RestoreParts<Store extends RestoredStore> {
   readonly engine: RestoreEngine<Store>;
   readonly newId: () => string;
-}
-
-/** Options of the restore. */
-export interface RestoreInput {
-  /** Asks for the passphrase, where the backup is sealed and its key does not lie beside it. */
-  readonly passphrase: () => Promise<string | undefined>;
-  /** Fingerprint of the authority that is to have signed it, whatever is known here. */
-  readonly authority?: string;
-}
-
-export interface RestoredBackup
-  extends Pick<PreparedBackup, "keys" | "rows" | "authority" | "awaited" | "lastAt"> {
-  readonly madeAt?: number;
-  /** Rows that this box's ledger has and the backup lacks, and the folder in which that ledger is kept. */
-  readonly lost?: { readonly rows: number; readonly in: string };
 }
 
 /**

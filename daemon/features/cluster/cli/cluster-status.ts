@@ -1,5 +1,5 @@
 // Output of `quoin cluster status`: every box and what works there; also once a restarting box is back.
-import type { ClusterBoxView, ClusterView } from "../routes/cluster.ts";
+import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/index.ts";

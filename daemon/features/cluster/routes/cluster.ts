@@ -2,71 +2,48 @@
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { longText, text, time, yes } from "../../../http/schemas/shapes.ts";
+import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
 
 const boxView = z
   .object({
     id: z.string(),
     name: z.string(),
-    /** Its place, from the list that it was expected from. */
     place: z.string().exactOptional(),
     role: z.enum(["alone", "voter", "observer"]),
-    /** The box that answers this. */
     here: z.boolean(),
-    /** Commands are decided there now. */
     executor: z.boolean(),
-    /** silent: it was asked and did not answer. removed: for ever. */
     state: z.enum(["reached", "silent", "removed"]),
     addresses: z.array(z.string()),
     version: z.string().exactOptional(),
-    /** An upgrade waits for this box. */
     late: z.boolean(),
-    /** Since when upgrades go on without it. */
     passedOver: time.exactOptional(),
-    /** Halted: the box prints nothing until an administrator lets it go on: its data is an older copy, or its journal is damaged. */
     halt: z.enum(["copy", "damaged"]).exactOptional(),
-    /** Revisions it has not seen yet. */
     behind: z.int().exactOptional(),
-    /** Journal entries it has not brought to the ledger yet. */
     undrained: z.int().exactOptional(),
-    /** Amount set aside for it, over all accounts. */
     setAside: z.int().exactOptional(),
-    /** Overdraft that all users together may make there in one outage. */
     overdraft: z.int().exactOptional(),
-    /** Reserved there for releases whose end it has not told. */
     open: z.int().exactOptional(),
-    /** Store of a voter, in bytes: size of the file, its contents, and the limit from which on nothing more is accepted. */
     storage: z.object({ file: z.int(), used: z.int(), limit: z.int() }).exactOptional(),
-    /** Time of its last answer. */
     seenAt: time.exactOptional(),
     joinedAt: time.exactOptional(),
     removed: z.object({ at: time, reason: z.string() }).exactOptional(),
-    /** Sentence that says what works there now. */
     sentence: z.string(),
   })
-  .meta({ id: "ClusterBox" });
-export type ClusterBoxView = z.output<typeof boxView>;
+  .meta({ id: "ClusterBox" }) satisfies z.ZodType<ClusterBoxView>;
 
 const clusterView = z
   .object({
-    /** alone: this box is in no cluster. */
     role: z.enum(["alone", "voter", "observer"]),
-    /** This box hears the voters. */
     linked: z.boolean(),
     cutOffSince: time.exactOptional(),
-    /** Feature level that every box has: raised some minutes after the last one is upgraded. */
     level: z.int(),
-    /** State of an upgrade, in a sentence. Absent: none is under way. */
     upgrade: z.string().exactOptional(),
-    /** Number of voters that may fail at once while the others go on. */
     mayFail: z.int(),
-    /** Sentence that says what works here now and what waits. */
     sentence: z.string(),
-    /** Amounts at boxes that do not answer now: credit set aside there, and the largest overdraft, in ten-thousandths. */
     exposure: z.object({ setAside: z.int(), overdraft: z.int() }),
     boxes: z.array(boxView),
   })
-  .meta({ id: "Cluster" });
-export type ClusterView = z.output<typeof clusterView>;
+  .meta({ id: "Cluster" }) satisfies z.ZodType<ClusterView>;
 
 const begun = z.object({ startedAt: time });
 const done = z.object({ done: z.literal(true) });

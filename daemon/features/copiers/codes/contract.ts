@@ -1,14 +1,6 @@
 // Profile of a maker's user codes: the list that its copiers load, and the column that names a user in the counters that they save.
 import type { CounterFeature, Proof } from "../../../domain/copier.ts";
-
-/** Digits that a user types at copiers. */
-export interface CopierCode {
-  /** Eight digits. */
-  readonly code: string;
-  /** First seven digits of `code`, which no other user has; `pin` is seven other digits. Both are for makers that ask for both. */
-  readonly id: string;
-  readonly pin: string;
-}
+import type { CopierCode } from "../../../printing/printers/copier-codes.ts";
 
 /** A user on the list that a copier loads. */
 export interface CodedPerson extends CopierCode {

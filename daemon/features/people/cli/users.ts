@@ -1,7 +1,7 @@
 // Commands `user`.
 import { defined } from "../../../domain/defined.ts";
 import type { Argv } from "yargs";
-import type { TimelineEntry } from "../../reports/routes/timeline.ts";
+import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
 import type { UserView } from "../routes/users.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
 import { timelineStates } from "../../../domain/ledger.ts";

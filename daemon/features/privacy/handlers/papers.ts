@@ -3,7 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import { accessibilityStatement } from "../papers/accessibility-statement.ts";
 import { paperPage } from "../papers/paper.ts";
 import { type RegisterFacts, privacyRegister } from "../papers/privacy-register.ts";
-import { paperFile } from "../../reports/files.ts";
+import { paperFile } from "../papers/paper-file.ts";
 import { formatDay } from "../../../words/format.ts";
 import type { paperRoutes } from "../routes/papers.ts";
 import type { Handlers } from "../../../http/handler.ts";

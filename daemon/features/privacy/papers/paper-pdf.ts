@@ -1,8 +1,8 @@
 // A paper to show as a PDF, to be completed by hand.
-import pdfmake, { type Content } from "pdfmake";
+import type { Content } from "pdfmake";
 import { bound, type Paper, type PaperSection } from "./paper.ts";
 import { dateOf } from "../../../runtime/clock.ts";
-import { drawn as drawnText, faint, ink } from "../../reports/pdf.ts";
+import { drawn as drawnText, faint, ink, renderPdf } from "../../../runtime/pdf.ts";
 
 export interface PaperOrder {
   readonly paper: Paper;
@@ -21,7 +21,7 @@ interface NodesAround {
 }
 
 export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promise<Uint8Array> {
-  const document = pdfmake.createPdf({
+  return renderPdf({
     pageSize: "A4",
     pageMargins: [50, 50, 50, 50],
     defaultStyle: { font: "Roboto", fontSize: 10, color: ink, lineHeight: 1.15 },
@@ -45,7 +45,6 @@ export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promi
       ...sections.flatMap(partsOf),
     ],
   });
-  return document.getBuffer();
 }
 
 const partsOf = ({ title, text = [], list = [], table = [] }: PaperSection): Content[] => [

@@ -18,7 +18,8 @@ import {
 import { unseal } from "../../../../daemon/features/backup/seal.ts";
 import { carryOn } from "../../../../daemon/features/backup/restore/exchange.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { type RestoreInput, restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
+import { restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
+import type { RestoreInput } from "../../../../daemon/domain/backup.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { dump, restoring, type StateStore } from "../../../../cluster/index.ts";

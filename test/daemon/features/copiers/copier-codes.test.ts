@@ -1,7 +1,7 @@
 // Tests copiers with codes of their own: from the list that is downloaded to the charge for a file that is uploaded.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { copierCodeOf, giveCopierCodes } from "../../../../daemon/features/copiers/codes/people.ts";
+import { copierCodeOf, giveCopierCodes } from "../../../../daemon/printing/printers/copier-codes.ts";
 import type { BoxId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

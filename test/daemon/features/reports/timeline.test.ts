@@ -1,7 +1,7 @@
 // Tests the act that a timeline offers beside a refusal: the setting that stood in the way, or more credit, and nothing once the job is over.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TimelineEntry } from "../../../../daemon/features/reports/routes/timeline.ts";
+import type { TimelineEntry } from "../../../../daemon/http/schemas/timeline.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { ask, furnished } from "../../http/asking.ts";

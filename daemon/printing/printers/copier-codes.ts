@@ -1,12 +1,11 @@
 // Codes that people type at copiers with codes of their own. They are made from the site's secret: the state keeps only their hashes, so that no
 // two people have the same.
 import { hash } from "node:crypto";
-import type { Accounting } from "../../../accounting.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import type { CopierCode } from "./contract.ts";
+import type { Accounting } from "../../accounting.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 
 interface CodeParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
@@ -66,4 +65,13 @@ export async function giveCopierCodes(
     if (isRefusal(given)) return given;
   }
   return undefined;
+}
+
+/** Digits that a user types at copiers. */
+export interface CopierCode {
+  /** Eight digits. */
+  readonly code: string;
+  /** First seven digits of `code`, which no other user has; `pin` is seven other digits. Both are for makers that ask for both. */
+  readonly id: string;
+  readonly pin: string;
 }

@@ -1,53 +1,38 @@
-// Makes a backup of this box, or of its whole cluster: state and ledger of one moment.
+// Finds one moment at which the state and the ledger agree, for a backup of this box or its whole cluster.
 import { dump, type StateStore } from "../../cluster/index.ts";
-import { authorityOf } from "../features/backup/authority.ts";
-import {
-  backupBox,
-  type JournalPosition,
-  type Moment,
-  type BackupResult,
-} from "../features/backup/backup-file.ts";
 import type { Books } from "../books/index.ts";
-import type { BoxId } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
-import type { Random } from "../runtime/random.ts";
 import { keys, type Records } from "../state/keys.ts";
 import type { Engine } from "./engine.ts";
+import type { BoxId } from "../domain/ids.ts";
+
+/**
+ * State and ledger of one moment. The ledger is cut where the state is: a row made later would meet, after a restore, another row of the
+ * same id. What is not in the ledger yet is still in the outbox, which is part of the state; a row in both is known by its id.
+ */
+export interface Moment {
+  /** Number of rows in the ledger, from the first. */
+  readonly rows: number;
+  /** Progress of the boxes' journals. */
+  readonly journals: readonly JournalPosition[];
+  readonly state: AsyncIterable<string>;
+}
+
+/** Last journal entry in this backup, and in the one before. */
+export interface JournalPosition {
+  readonly box: BoxId;
+  readonly held: number;
+  readonly safe: number;
+}
 
 /** Time to wait while this ledger lacks rows that another box has to lend. */
 const patienceMs = 30_000;
 const againMs = 100;
 
-interface Parts {
-  readonly data: string;
-  readonly box: BoxId;
-  readonly config: { readonly box: { readonly name: string } };
-  readonly version: string;
-  readonly engine: Engine;
-  readonly books: Books;
-  readonly clock: Clock;
-  readonly random: Random;
-}
-
-/** Into a new file of this machine. */
-export const backupsTo =
-  ({ engine, config, version, ...parts }: Parts) =>
-  (file: string, passphrase?: string): Promise<BackupResult | Refusal> => {
-    const { data, box, books, clock } = parts;
-    const boxName = config.box.name;
-    const made = () => ({ madeAt: clock.now(), box, name: boxName, version });
-    const authority = () => authorityOf(data, { ...parts, boxName });
-    return backupBox(
-      file,
-      { ...parts, made, authority, moment: () => momentOf(engine, books, clock) },
-      passphrase,
-    );
-  };
-
 /** Refused where the store is elsewhere. Throws Fault store-unavailable where this box's books stay behind. */
-async function momentOf(
+export async function momentOf(
   engine: Engine,
   books: Books,
   clock: Pick<Clock, "sleep">,

@@ -1,0 +1,70 @@
+// Makes a file in a worker thread: a large one takes seconds, and the box goes on answering.
+import { on } from "node:events";
+import { Readable } from "node:stream";
+import { Worker } from "node:worker_threads";
+import { Fault } from "../faults.ts";
+import type { ThreadMessage } from "./worker.ts";
+
+export interface FileThreadOptions {
+  /** Further input, in batches. The thread asks for one at a time. */
+  readonly batches?: AsyncIterable<unknown> | undefined;
+  /** Called with the part that is done, from 0 to 1. */
+  readonly onProgress?: ((part: number) => void) | undefined;
+}
+
+const resourceLimits = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 4 };
+
+/** Runs `script` in a thread, with `input` as its `workerData`, and returns the whole file. */
+export async function makeFileInThread(
+  script: URL,
+  input: object,
+  options: FileThreadOptions = {},
+): Promise<Uint8Array> {
+  const pieces: Uint8Array[] = [];
+  for await (const piece of runThread(script, input, options)) pieces.push(piece);
+  return Buffer.concat(pieces);
+}
+
+/** Streams the file as it is made, so that a large one is never whole in memory. Resolves when it has begun. */
+export async function streamFileFromThread(
+  script: URL,
+  input: object,
+  options: FileThreadOptions,
+): Promise<Readable> {
+  const pieces = runThread(script, input, options);
+  const { value: first } = await pieces.next();
+  return Readable.from(
+    (async function* () {
+      if (first) yield first;
+      yield* pieces;
+    })(),
+    { objectMode: false },
+  );
+}
+
+/** Pieces of the file. The thread makes the next one when this one was taken. */
+async function* runThread(
+  script: URL,
+  input: object,
+  { batches, onProgress }: FileThreadOptions,
+): AsyncGenerator<Uint8Array, undefined> {
+  const worker = new Worker(script, { workerData: input, resourceLimits });
+  const remaining = batches?.[Symbol.asyncIterator]();
+  const messages = on(worker, "message", { close: ["exit"] }) as AsyncIterable<readonly [ThreadMessage]>;
+  try {
+    for await (const [message] of messages) {
+      if (message === "end") return undefined;
+      if (message === "next-batch") worker.postMessage((await remaining?.next())?.value);
+      else if ("part" in message) onProgress?.(message.part);
+      else {
+        yield message.piece;
+        worker.postMessage("more");
+      }
+    }
+    throw new Error("the thread ended");
+  } catch (cause) {
+    throw new Fault("overloaded", "the file of a report was not made", { retry: "later", cause });
+  } finally {
+    await worker.terminate();
+  }
+}
