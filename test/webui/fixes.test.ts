@@ -1,6 +1,6 @@
 // Tests that the console leads from every finding of a running box to a page that exists, or a command to copy.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { ask, served } from "../daemon/http/asking.ts";
@@ -10,11 +10,12 @@ const { pages, findFix } = await loadConsolePages();
 const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
-/** Codes as `daemon/features/system/findings.ts` yields them; the clock's by why it is not trusted. */
+/** Codes as the files in `daemon/features/system/findings/` yield them; the clock's by why it is not trusted. */
 async function codes(): Promise<string[]> {
-  const text =
-    (await source("daemon/features/system/findings.ts")) +
-    (await source("daemon/features/terminals/device-finding.ts"));
+  const folder = "daemon/features/system/findings";
+  const files = (await readdir(join(root, folder))).map((name) => join(folder, name));
+  const texts = await Promise.all([...files, "daemon/features/terminals/device-finding.ts"].map(source));
+  const text = texts.join("\n");
   const written = [
     ...text.matchAll(
       /code: "([a-z-]+)"|return "(device-[a-z-]+)"|\? "(device-[a-z-]+)" : "(device-[a-z-]+)"/g,

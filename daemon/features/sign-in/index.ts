@@ -12,7 +12,7 @@ import type { Engine } from "../../boxes/engine.ts";
 
 export { handlers } from "./handlers.ts";
 export type { SignInService } from "./service.ts";
-export { addSignInServices, bringsAnswer } from "./handlers/sign-in-services.ts";
+export { addSignInServices, bringsAnswer } from "./sign-in-service-pages.ts";
 
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
   /** The LDAP directories that check the passwords of their people. */

@@ -24,7 +24,7 @@ import type { Engine } from "../../boxes/engine.ts";
 
 export { handlers } from "./handlers.ts";
 export type { SystemService } from "./service.ts";
-export { setupNotice } from "./handlers/setup.ts";
+export { setupNotice } from "./setup-notice.ts";
 export { probes } from "./probes.ts";
 
 interface SystemNeeds

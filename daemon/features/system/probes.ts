@@ -3,7 +3,7 @@ import type { SystemContext } from "./service.ts";
 import type { Probes } from "../../http/web-app.ts";
 import { metrics } from "./metrics.ts";
 import { home } from "./home.ts";
-import { statusView } from "./handlers/status.ts";
+import { statusView } from "./status-view.ts";
 
 export const probes = (context: SystemContext): Probes => ({
   isReady: async () => (await context.status()).ready,

@@ -1,19 +1,16 @@
 // Imports users from a list, for the console and the command line.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { AccountChoices } from "../import/account-importer.ts";
-import type { Preview } from "../import/importer.ts";
-import type { RefusedRow } from "../import/plan.ts";
 import { priceListOf } from "../../printers/price-list.ts";
 import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { ImportPreview, importRoutes } from "../routes/imports.ts";
+import { say } from "../../../words/index.ts";
+import type { importRoutes } from "../routes/imports.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { rowSentences } from "../../../http/refused-rows.ts";
 import { withAnybody } from "../../../http/find-user.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { raisedCredit } from "../../../http/approvals/act-size.ts";
-
-const mostShown = 1000;
+import { mostShown, previewOf, told } from "../import-view.ts";
 
 export const importHandlers: Handlers<typeof importRoutes, DirectoriesContext> = {
   "POST /api/v1/imports/preview": async ({ importer }, { document, query, language }) => {
@@ -103,25 +100,4 @@ const choicesOf = ({
 }: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({
   fields,
   ...rest,
-});
-
-/** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
-export const previewOf = (
-  { columns, ignored, plan, credit }: Preview,
-  language: Language,
-): ImportPreview => ({
-  columns: [...columns],
-  ignored: [...ignored],
-  added: plan.added.length,
-  changed: plan.changed.length,
-  unchanged: plan.unchanged,
-  refused: plan.refused.slice(0, mostShown).map((row) => told(language, row)),
-  refusedInAll: plan.refused.length,
-  ...(credit ? { credit } : {}),
-});
-
-/** A refused row of a list, with its reason as a sentence. */
-export const told = (language: Language, { row, why, what }: RefusedRow) => ({
-  row,
-  why: say(language, `import.why.${why}`, { what }),
 });

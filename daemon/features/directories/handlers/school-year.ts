@@ -1,14 +1,11 @@
 // A new school year, for the console and the command line.
-import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { YearChoices } from "../import/school-year.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { schoolYearRoutes, SchoolYearQuery } from "../routes/school-year.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { schoolYearRoutes } from "../routes/school-year.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { previewOf, told } from "./imports.ts";
+import { previewOf, told } from "../import-view.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { raisedCredit } from "../../../http/approvals/act-size.ts";
+import { yearChoices } from "../import/year-choices.ts";
 
 const mostNamed = 100;
 
@@ -40,19 +37,3 @@ export const schoolYearHandlers: Handlers<typeof schoolYearRoutes, DirectoriesCo
     },
   },
 };
-
-/** Refuses credit without its last day. */
-export function yearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
-  const { columns: fields, from, group, leave: leaveAt, amount, until, pages, span } = query;
-  if (amount !== undefined && until === undefined)
-    return refuse("bad-input", { field: "until", detail: "credit-end" });
-  return {
-    fields,
-    from,
-    group,
-    reason: say(language, "year.reason"),
-    ...defined({ leaveAt }),
-    ...(amount === undefined || until === undefined ? {} : { grant: { amount: money(amount), until } }),
-    ...(pages === undefined ? {} : { quota: { pages, span } }),
-  };
-}

@@ -1,25 +1,17 @@
 // Sources of people, for the console and the command line.
+import { runUploadedList } from "../sources/uploaded-list.ts";
+import { problemView, runPreviewView, sourceView, told, triedPerson } from "../source-view.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { Source, SourceRun } from "../../../domain/source.ts";
-import { directoryOptions, presets, presetValues } from "../sources/directory-options.ts";
-import { listOptions, type ListOptions } from "../sources/list-options.ts";
-import type { CheckedPerson, PersonProblem } from "../sources/source-person.ts";
-import {
-  isSourceProblem,
-  type SourceProblem,
-  type SourceProblemCode,
-  sourceProblems,
-} from "../sources/source-problem.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { SourceProblemView, SourceView, sourceRoutes } from "../routes/sources.ts";
+import type { Source } from "../../../domain/source.ts";
+import { presets, presetValues } from "../sources/directory-options.ts";
+import { listOptions } from "../sources/list-options.ts";
+import { isSourceProblem } from "../sources/source-problem.ts";
+import type { sourceRoutes } from "../routes/sources.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { type ActSize, sumOf } from "../../../http/approvals/act-size.ts";
 import type { DirectoriesContext } from "../service.ts";
-
-const mostNames = 100;
-const mostRefused = 1_000;
+import { listedCredit } from "../sources/listed-credit.ts";
 
 export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> = {
   "GET /api/v1/sources": (deps, { language }) => ({
@@ -84,27 +76,7 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
   "POST /api/v1/sources/{source}/preview": async (deps, { params, language }) => {
     const source = deps.accounting.ask({ name: "source", source: params.source });
     if (!source) return unknown(params.source);
-    const read = await deps.sources.preview(source);
-    const some = (names: readonly string[]) => ({ n: names.length, names: names.slice(0, mostNames) });
-    const none = some([]);
-    if (isSourceProblem(read))
-      return {
-        problem: problemView(language, read),
-        read: 0,
-        added: none,
-        changed: none,
-        left: none,
-        asks: false,
-        refused: [],
-      };
-    return {
-      read: read.read,
-      added: some(read.added),
-      changed: some(read.changed),
-      left: some(read.left.map(({ name }) => name)),
-      asks: read.asks,
-      refused: told(language, read.problems),
-    };
+    return runPreviewView(await deps.sources.preview(source), language);
   },
 
   "POST /api/v1/sources/{source}/runs": async (deps, { params, body, by, language }) => {
@@ -119,22 +91,8 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
       return listedCredit(deps, source, options ?? { file: source }, document);
     },
     handle: async (deps, { params, by, document, language }) => {
-      const { accounting, box, sources } = deps;
-      const before = accounting.ask({ name: "source", source: params.source });
-      if (before?.kind === "directory")
-        return refuse("already-exists", { kind: "source", name: params.source });
-      const file = (before && listOptions.safeParse(before.options).data?.file) ?? params.source;
-      const kept = await sources.keepFile(file, document);
-      if (kept) return kept;
-      const options = { ...before?.options, box, file };
-      const source = await accounting.propose({
-        name: "set-source",
-        by,
-        source: { name: params.source, kind: "list", options },
-      });
-      if (isRefusal(source)) return source;
-      const begun = await sources.run(params.source, { by, full: true });
-      return isRefusal(begun) ? begun : sourceView(deps, source, language);
+      const source = await runUploadedList(deps, params.source, document, by);
+      return isRefusal(source) ? source : sourceView(deps, source, language);
     },
   },
 };
@@ -146,94 +104,3 @@ const sealed = (
   password: string | undefined,
 ): Pick<Source, "secret"> | object =>
   password === undefined ? {} : { secret: password === "" ? "" : secrets.seal(password) };
-
-function sourceView(deps: DirectoriesContext, source: Source, language: Language): SourceView {
-  const run = deps.accounting.ask({ name: "run", source: source.name });
-  const { name, title, kind, order, domains = [], paused = false, secret, options, version = 1 } = source;
-  const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
-  const list = kind === "list" ? listOptions.safeParse(options).data : undefined;
-  return {
-    name,
-    kind,
-    order,
-    domains: [...domains],
-    paused,
-    password: secret !== undefined,
-    version,
-    ...defined({ title }),
-    ...(directory ? { directory } : {}),
-    ...(list ? { list } : {}),
-    ...(run ? { run: runView(deps, run, language) } : {}),
-  };
-}
-
-function runView(
-  deps: DirectoriesContext,
-  run: SourceRun,
-  language: Language,
-): NonNullable<SourceView["run"]> {
-  const { endedAt, counts, problem, awaits } = run;
-  const progress = endedAt === undefined ? deps.sources.progress(run.source) : undefined;
-  const code = codeOf(problem);
-  return {
-    run: run.run,
-    full: run.full,
-    startedAt: run.startedAt,
-    ...defined({ endedAt }),
-    ...(progress ? { progress } : {}),
-    ...(counts ? { counts: { ...counts } } : {}),
-    ...(code
-      ? { problem: problemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
-      : {}),
-    ...defined({ awaits }),
-  };
-}
-
-const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
-  sourceProblems.find((each) => each === problem);
-
-/** Sentence for the problem of a run; a newer box may have one that this box does not know. */
-export const problemSentence = (language: Language, problem: string, detail = ""): string =>
-  say(language, `source.problem.${codeOf(problem) ?? "broken-off"}`, { detail });
-
-function problemView(language: Language, { problem: code, detail = "" }: SourceProblem): SourceProblemView {
-  const isCertificate =
-    code === "certificate-unknown" || code === "certificate-changed" || code === "certificate-name";
-  return {
-    code,
-    sentence: say(language, `source.problem.${code}`, { detail }),
-    ...(isCertificate && detail !== "" ? { fingerprint: detail } : {}),
-  };
-}
-
-const told = (language: Language, problems: readonly PersonProblem[]) =>
-  problems
-    .slice(0, mostRefused)
-    .map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) }));
-
-function triedPerson(language: Language, { person, problems }: CheckedPerson) {
-  const { id = "", login = problems[0]?.row ?? "", fields = {}, cards = [], disabled = false } = person ?? {};
-  const { name = "", email, department, site, groups = [], activities = [] } = fields;
-  return {
-    id,
-    login,
-    name,
-    groups: [...groups],
-    activities: [...activities],
-    cards: [...cards],
-    disabled,
-    ...defined({ email, department, site }),
-    problems: told(language, problems).map(({ why }) => why),
-  };
-}
-
-/** Credit in the list of a source. A list that gives nothing new, as each night, is never held back. */
-export async function listedCredit(
-  { sources }: DirectoriesContext,
-  source: SourceName,
-  options: ListOptions,
-  document?: AsyncIterable<Uint8Array>,
-): Promise<ActSize | undefined> {
-  const due = await sources.dueCredits(source, options, document);
-  return due.length === 0 ? undefined : { kind: "import", people: due.length, amount: sumOf(due) };
-}

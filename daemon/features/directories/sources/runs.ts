@@ -25,6 +25,7 @@ import { type DueRun, dueRun } from "./schedule.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
 import { SourceUnits } from "./source-units.ts";
+import { affiliationTitle, isSupann } from "./affiliations.ts";
 
 export interface SourceRunsDeps {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
@@ -467,31 +468,6 @@ interface RunResult {
 
 /** A box without a directory never loads what speaks LDAP. */
 const directories = () => import("./directory-reader.ts");
-
-const isSupann = ({ kind, options }: Source): boolean =>
-  kind === "directory" && options["preset"] === "supann";
-
-/** Vocabulary of eduPersonAffiliation, with what supann adds. */
-const affiliations = [
-  "student",
-  "faculty",
-  "staff",
-  "employee",
-  "member",
-  "affiliate",
-  "alum",
-  "library-walk-in",
-  "researcher",
-  "retired",
-  "emeritus",
-  "teacher",
-  "registered-reader",
-] as const;
-
-function affiliationTitle(language: Language, code: string): string | undefined {
-  const known = affiliations.find((each) => each === code);
-  return known && say(language, `affiliation.${known}`);
-}
 
 const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
 

@@ -11,7 +11,7 @@ import { creditParts } from "../../credit/credit-parts.ts";
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { queueAddresses } from "../../printers/addresses.ts";
-import { endSessions } from "../../sign-in/handlers/session.ts";
+import { endSessions } from "../../sign-in/sessions.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {

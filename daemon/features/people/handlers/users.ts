@@ -13,7 +13,7 @@ import { creditParts } from "../../credit/credit-parts.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { asked, cursorOf } from "../../../http/lists.ts";
 import { personalUri } from "../../printers/addresses.ts";
-import { endSessions } from "../../sign-in/handlers/session.ts";
+import { endSessions } from "../../sign-in/sessions.ts";
 import { noSuchUser, withAnybody, withUser } from "../../../http/find-user.ts";
 import type { PeopleContext } from "../service.ts";
 

@@ -6,7 +6,7 @@ import { restCode, voucherIndex } from "../../vouchers/codes.ts";
 import { say } from "../../../words/index.ts";
 import type { visitRoutes } from "../routes/visits.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { sessionView } from "../../sign-in/handlers/session.ts";
+import { sessionView } from "../../sign-in/sessions.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {

@@ -3,7 +3,7 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import type { secondFactorRoutes } from "../routes/second-factor.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { endSessions } from "./session.ts";
+import { endSessions } from "../sessions.ts";
 import type { SignInContext } from "../service.ts";
 
 /** The first factor has no code before it that could prove who sits there. */

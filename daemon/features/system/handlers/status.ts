@@ -1,12 +1,9 @@
 // The status of the box, and its findings.
-import { isHeld } from "../../../domain/job.ts";
-import { printAddress } from "../../../runtime/addresses.ts";
-import type { boxRoutes, StatusView } from "../routes/status.ts";
-import type { BoxStatus } from "../status.ts";
+import type { boxRoutes } from "../routes/status.ts";
 import { findings } from "../findings.ts";
-import { clockView } from "../../network/handlers/network.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { SystemContext } from "../service.ts";
+import { statusView } from "../status-view.ts";
 
 export const boxHandlers: Handlers<typeof boxRoutes, SystemContext> = {
   "GET /api/v1/status": async (deps) => statusView(deps, await deps.status()),
@@ -15,46 +12,3 @@ export const boxHandlers: Handlers<typeof boxRoutes, SystemContext> = {
     findings: await findings(deps, await deps.status(), language),
   }),
 };
-
-/** Status of the box as the API shows it, with the counts of jobs and users. */
-export function statusView(deps: SystemContext, status: BoxStatus): StatusView {
-  const {
-    ready: _ready,
-    sandbox: _sandbox,
-    damagedKeys: _keys,
-    unreadable: _unreadable,
-    engines,
-    devices,
-    printers,
-    ...box
-  } = status;
-  return {
-    ...box,
-    store: { ...box.store, breaches: [...box.store.breaches] },
-    ipp: printAddress(box.ipp),
-    ...(box.ipps === undefined ? {} : { ipps: printAddress(box.ipps) }),
-    now: deps.clock.now(),
-    currency: deps.currency,
-    zone: deps.zone,
-    clock: clockView(status.clock),
-    engines: [...engines],
-    jobs: jobCounts(deps),
-    users: deps.accounting.ask({ name: "user-count" }),
-    printers: printers.map(({ name, state, reasons }) => ({ name, state, reasons: [...reasons] })),
-    devices: devices.map(({ name, kind, state }) => ({ name, kind, state })),
-  };
-}
-
-/** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
-export function jobCounts(deps: SystemContext): StatusView["jobs"] {
-  const waiting = deps.accounting
-    .ask({ name: "orders" })
-    .filter(({ state }) => state === "asked" || state === "accepted");
-  const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };
-  for (const job of deps.accounting.ask({ name: "jobs" })) {
-    if (isHeld(job)) counts.held++;
-    if (isHeld(job) && job.sender.user === undefined) counts.unclaimed++;
-    if (job.reservation !== undefined) counts.printing++;
-  }
-  return counts;
-}

@@ -1,13 +1,11 @@
 // Screens beside a printer: bound to a terminal, drawn by a page, moved by touch.
-import type { PrinterName, TerminalName } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { pageAddress, printAddress } from "../../../runtime/addresses.ts";
-import type { KioskScreen, KioskView, kioskRoutes } from "../routes/kiosk.ts";
+import { noTerminal } from "../find-terminal.ts";
+import { refuse } from "../../../domain/refusal.ts";
+import type { kioskRoutes, KioskScreen } from "../routes/kiosk.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { printerTitles, titleOf } from "../../../http/printer-titles.ts";
-import { presenceCode } from "../presence-code.ts";
 import type { TerminalsContext } from "../service.ts";
+import { besideOf, kioskView } from "../kiosk-view.ts";
 
 export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {
   "GET /api/v1/terminals/{terminal}/screens": (deps, { params }) => ({
@@ -76,43 +74,3 @@ export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {
   "POST /api/v1/kiosk/card": async (deps, { terminal, body }) =>
     (await deps.terminals.card(terminal, body.number)) ?? { done: true },
 };
-
-const noTerminal = (terminal: TerminalName): Refusal =>
-  refuse("no-such-thing", { kind: "terminal", name: terminal });
-
-async function kioskView(deps: TerminalsContext, name: TerminalName): Promise<KioskView | Refusal> {
-  const terminal = deps.accounting.ask({ name: "terminal", terminal: name });
-  if (!terminal) return noTerminal(name);
-  const { ipp, ipps, http, https } = deps.addresses();
-  const queues = deps.accounting.ask({ name: "queues" });
-  const usual = deps.accounting.ask({ name: "default-queue" });
-  const here = [usual, ...queues].find((queue) =>
-    queue?.printers.some((printer) => terminal.printers.includes(printer)),
-  );
-  return {
-    terminal: name,
-    currency: deps.currency,
-    zone: deps.zone,
-    printers: besideOf(deps, name),
-    printerTitles: printerTitles(deps),
-    ...(here ? { uri: printAddress(ipps ?? ipp, here.name) } : {}),
-    portal: portalAddress(deps, https ?? http, terminal.printers),
-    simulated: deps.terminals.simulated(name),
-  };
-}
-
-/** Opened by a phone's camera: the portal, with the printer beside this screen chosen. */
-function portalAddress(deps: TerminalsContext, listening: string, printers: readonly PrinterName[]): string {
-  const url = new URL(pageAddress(listening, new URL(listening).hostname));
-  const [printer, ...others] = printers;
-  if (printer === undefined || others.length > 0) return url.href;
-  url.search = new URLSearchParams({ printer, code: presenceCode(deps, printer) }).toString();
-  return url.href;
-}
-
-/** Last known condition of the printers beside it. */
-const besideOf = (deps: TerminalsContext, name: TerminalName): KioskView["printers"] =>
-  (deps.accounting.ask({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
-    const { state, reasons } = deps.printers.condition(printer);
-    return { name: printer, ...titleOf(deps, printer), state, reasons: [...reasons] };
-  });

@@ -1,14 +1,11 @@
 // Terminals: their places, their screens, and simulated cards and keys.
-import { defined } from "../../../domain/defined.ts";
-import type { TerminalName } from "../../../domain/ids.ts";
-import type { Terminal } from "../../../domain/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Language } from "../../../words/index.ts";
-import type { ScreenView, terminalRoutes, TerminalView } from "../routes/terminals.ts";
-import { deviceSentence } from "../device-finding.ts";
+import { noTerminal } from "../find-terminal.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { terminalRoutes } from "../routes/terminals.ts";
 import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { TerminalsContext } from "../service.ts";
+import { shown, terminalView } from "../terminal-view.ts";
 
 export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext> = {
   "GET /api/v1/terminals": (deps, { language }) => ({
@@ -48,39 +45,3 @@ export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext>
   "POST /api/v1/terminals/{terminal}/keys": async (deps, { params, body, language }) =>
     (await deps.terminals.keys(params.terminal, body.keys)) ?? shown(deps, params.terminal, language),
 };
-
-const terminalView = (
-  deps: TerminalsContext,
-  { name, printers, version = 1 }: Terminal,
-  language: Language,
-): TerminalView => ({
-  name,
-  printers: [...printers],
-  version,
-  screens: deps.accounting.ask({ name: "screens", terminal: name }).length,
-  devices: deps.terminals
-    .devices(name)
-    .map(({ name: device, kind, state, changedAt, heardAt, droppedAt, droppedAs, profile, ...rest }) => ({
-      name: device,
-      kind,
-      state,
-      ...(state === "ready"
-        ? {}
-        : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
-      ...defined({ profile, changedAt, heardAt, droppedAt, droppedAs }),
-    })),
-});
-
-const noTerminal = (terminal: TerminalName): Refusal =>
-  refuse("no-such-thing", { kind: "terminal", name: terminal });
-
-function shown(deps: TerminalsContext, terminal: TerminalName, language: Language): ScreenView | Refusal {
-  const screen = deps.terminals.screen(terminal, language);
-  if (!screen) return noTerminal(terminal);
-  return {
-    terminal,
-    state: screen.state,
-    lines: [...screen.lines],
-    twoLines: [screen.twoLines[0], screen.twoLines[1]],
-  };
-}

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
 import own from "../../../../package.json" with { type: "json" };
-import { installedPackages } from "../../../../daemon/features/system/handlers/about.ts";
+import { installedPackages } from "../../../../daemon/features/system/packages.ts";
 import { ask, served } from "../../http/asking.ts";
 
 test("it says which Quoin runs, on what, and where its data lies", async () => {

@@ -1,0 +1,23 @@
+// Reads the choices for a new school year from a request.
+import { defined } from "../../../domain/defined.ts";
+import { money } from "../../../domain/money.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { YearChoices } from "./school-year.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { SchoolYearQuery } from "../routes/school-year.ts";
+
+/** Refuses credit without its last day. */
+export function yearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
+  const { columns: fields, from, group, leave: leaveAt, amount, until, pages, span } = query;
+  if (amount !== undefined && until === undefined)
+    return refuse("bad-input", { field: "until", detail: "credit-end" });
+  return {
+    fields,
+    from,
+    group,
+    reason: say(language, "year.reason"),
+    ...defined({ leaveAt }),
+    ...(amount === undefined || until === undefined ? {} : { grant: { amount: money(amount), until } }),
+    ...(pages === undefined ? {} : { quota: { pages, span } }),
+  };
+}

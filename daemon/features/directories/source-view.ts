@@ -1,0 +1,130 @@
+// Sources of people, their runs and their problems as the API shows them.
+import {
+  isSourceProblem,
+  type SourceProblem,
+  type SourceProblemCode,
+  sourceProblems,
+} from "./sources/source-problem.ts";
+import type { RunPreview } from "./sources/runs.ts";
+import type { SourceProblemView, sourceRoutes, SourceView } from "./routes/sources.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import { defined } from "../../domain/defined.ts";
+import type { Source, SourceRun } from "../../domain/source.ts";
+import { directoryOptions } from "./sources/directory-options.ts";
+import { listOptions } from "./sources/list-options.ts";
+import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { DirectoriesContext } from "./service.ts";
+
+const mostNames = 100;
+const mostRefused = 1_000;
+
+export function sourceView(deps: DirectoriesContext, source: Source, language: Language): SourceView {
+  const run = deps.accounting.ask({ name: "run", source: source.name });
+  const { name, title, kind, order, domains = [], paused = false, secret, options, version = 1 } = source;
+  const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
+  const list = kind === "list" ? listOptions.safeParse(options).data : undefined;
+  return {
+    name,
+    kind,
+    order,
+    domains: [...domains],
+    paused,
+    password: secret !== undefined,
+    version,
+    ...defined({ title }),
+    ...(directory ? { directory } : {}),
+    ...(list ? { list } : {}),
+    ...(run ? { run: runView(deps, run, language) } : {}),
+  };
+}
+
+function runView(
+  deps: DirectoriesContext,
+  run: SourceRun,
+  language: Language,
+): NonNullable<SourceView["run"]> {
+  const { endedAt, counts, problem, awaits } = run;
+  const progress = endedAt === undefined ? deps.sources.progress(run.source) : undefined;
+  const code = codeOf(problem);
+  return {
+    run: run.run,
+    full: run.full,
+    startedAt: run.startedAt,
+    ...defined({ endedAt }),
+    ...(progress ? { progress } : {}),
+    ...(counts ? { counts: { ...counts } } : {}),
+    ...(code
+      ? { problem: problemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
+      : {}),
+    ...defined({ awaits }),
+  };
+}
+
+const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
+  sourceProblems.find((each) => each === problem);
+
+/** Sentence for the problem of a run; a newer box may have one that this box does not know. */
+export const problemSentence = (language: Language, problem: string, detail = ""): string =>
+  say(language, `source.problem.${codeOf(problem) ?? "broken-off"}`, { detail });
+
+export function problemView(
+  language: Language,
+  { problem: code, detail = "" }: SourceProblem,
+): SourceProblemView {
+  const isCertificate =
+    code === "certificate-unknown" || code === "certificate-changed" || code === "certificate-name";
+  return {
+    code,
+    sentence: say(language, `source.problem.${code}`, { detail }),
+    ...(isCertificate && detail !== "" ? { fingerprint: detail } : {}),
+  };
+}
+
+export const told = (language: Language, problems: readonly PersonProblem[]) =>
+  problems
+    .slice(0, mostRefused)
+    .map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) }));
+
+export function triedPerson(language: Language, { person, problems }: CheckedPerson) {
+  const { id = "", login = problems[0]?.row ?? "", fields = {}, cards = [], disabled = false } = person ?? {};
+  const { name = "", email, department, site, groups = [], activities = [] } = fields;
+  return {
+    id,
+    login,
+    name,
+    groups: [...groups],
+    activities: [...activities],
+    cards: [...cards],
+    disabled,
+    ...defined({ email, department, site }),
+    problems: told(language, problems).map(({ why }) => why),
+  };
+}
+
+/** What a run would do, with the first names of each kind of change. */
+export function runPreviewView(
+  read: RunPreview | SourceProblem,
+  language: Language,
+): HandlerAnswer<(typeof sourceRoutes)["POST /api/v1/sources/{source}/preview"]> {
+  const some = (names: readonly string[]) => ({ n: names.length, names: names.slice(0, mostNames) });
+  const none = some([]);
+  if (isSourceProblem(read))
+    return {
+      problem: problemView(language, read),
+      read: 0,
+      added: none,
+      changed: none,
+      left: none,
+      asks: false,
+      refused: [],
+    };
+  return {
+    read: read.read,
+    added: some(read.added),
+    changed: some(read.changed),
+    left: some(read.left.map(({ name }) => name)),
+    asks: read.asks,
+    refused: told(language, read.problems),
+  };
+}

@@ -1,0 +1,28 @@
+// Titles for the affiliations that a supann directory gives to people.
+import type { Source } from "../../../domain/source.ts";
+import { type Language, say } from "../../../words/index.ts";
+
+export const isSupann = ({ kind, options }: Source): boolean =>
+  kind === "directory" && options["preset"] === "supann";
+
+/** Vocabulary of eduPersonAffiliation, with what supann adds. */
+const affiliations = [
+  "student",
+  "faculty",
+  "staff",
+  "employee",
+  "member",
+  "affiliate",
+  "alum",
+  "library-walk-in",
+  "researcher",
+  "retired",
+  "emeritus",
+  "teacher",
+  "registered-reader",
+] as const;
+
+export function affiliationTitle(language: Language, code: string): string | undefined {
+  const known = affiliations.find((each) => each === code);
+  return known && say(language, `affiliation.${known}`);
+}

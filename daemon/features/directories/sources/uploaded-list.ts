@@ -1,0 +1,30 @@
+// Keeps an uploaded list as the file of a source, and starts a run of it.
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Source } from "../../../domain/source.ts";
+import type { Actor } from "../../../domain/actor.ts";
+import type { SourceName } from "../../../domain/ids.ts";
+import type { DirectoriesContext } from "../service.ts";
+import { listOptions } from "./list-options.ts";
+
+/** Makes the source if there is none of this name. Refuses the name of a directory. */
+export async function runUploadedList(
+  { accounting, box, sources }: DirectoriesContext,
+  name: SourceName,
+  document: AsyncIterable<Uint8Array>,
+  by: Actor,
+): Promise<Source | Refusal> {
+  const before = accounting.ask({ name: "source", source: name });
+  if (before?.kind === "directory") return refuse("already-exists", { kind: "source", name });
+  const file = (before && listOptions.safeParse(before.options).data?.file) ?? name;
+  const kept = await sources.keepFile(file, document);
+  if (kept) return kept;
+  const options = { ...before?.options, box, file };
+  const source = await accounting.propose({
+    name: "set-source",
+    by,
+    source: { name, kind: "list", options },
+  });
+  if (isRefusal(source)) return source;
+  const begun = await sources.run(name, { by, full: true });
+  return isRefusal(begun) ? begun : source;
+}

@@ -1,0 +1,28 @@
+// The certificate of the box as the API shows it.
+import type { AcmeProblem } from "./certificates/acme.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { CertificateView } from "./routes/certificate.ts";
+import type { NetworkContext } from "./service.ts";
+
+export function view({ certificates }: NetworkContext, language: Language): CertificateView {
+  const { lost: _lost, acme, inForce, authority, ...state } = certificates.state();
+  return {
+    ...state,
+    names: [...state.names],
+    ...(inForce ? { inForce: { ...inForce, names: [...inForce.names] } } : {}),
+    ...(authority ? { authority: { ...authority, names: [...authority.names] } } : {}),
+    ...(acme
+      ? {
+          acme: {
+            ...acme,
+            names: [...acme.names],
+            ...(acme.problem ? { problem: acmeSentence(language, acme.problem) } : {}),
+          },
+        }
+      : {}),
+  } as CertificateView;
+}
+
+/** Sentence that says why an ACME order failed. */
+export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem): string =>
+  say(language, `acme.failed.${kind}`, { detail });

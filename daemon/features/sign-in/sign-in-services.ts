@@ -1,0 +1,87 @@
+// Sets up and removes sign-in services.
+import { publicOrigin } from "../network/public-origin.ts";
+import { certificatesIn, readMetadata } from "./providers/saml.ts";
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "../../core.ts";
+import type { Actor } from "../../domain/actor.ts";
+import type { ProviderName } from "../../domain/ids.ts";
+import type { SignInContext } from "./service.ts";
+import type { signInServiceRoutes } from "./routes/sign-in-services.ts";
+import type { HandlerInput } from "../../http/route.ts";
+import type { IdentityProvider } from "../../domain/identity-provider.ts";
+import { isSafeAddress } from "./providers/protocol.ts";
+
+/** Reason why people cannot sign in with these settings. */
+function misfit({
+  kind,
+  address,
+  client = "",
+  certificate = "",
+}: Omit<IdentityProvider, "finds" | "addsPeople" | "offered">): Refusal | undefined {
+  if (!isSafeAddress(address)) return refuse("bad-input", { field: "address", detail: "https" });
+  if (kind === "oidc" && client === "") return refuse("bad-input", { field: "client", detail: "missing" });
+  const isCertificate = certificatesIn(certificate).some((text) => /^[\w+/]{100,}=*$/.test(text));
+  return kind === "saml" && !isCertificate
+    ? refuse("bad-input", { field: "certificate", detail: "certificate" })
+    : undefined;
+}
+
+type ProviderChange = HandlerInput<
+  (typeof signInServiceRoutes)["PUT /api/v1/sign-in-services/{service}"]
+>["body"];
+
+/** Adds or changes a service. What its SAML metadata says takes precedence over typed values. */
+export async function setProvider(
+  deps: SignInContext,
+  name: ProviderName,
+  change: ProviderChange,
+  by: Actor,
+): Promise<IdentityProvider | Refusal> {
+  const { metadata, secret, version, kind: typedKind, ...typed } = change;
+  const before = deps.accounting.ask({ name: "provider", provider: name });
+  const described = metadata === undefined || metadata === "" ? {} : readMetadata(metadata);
+  if (!described) return refuse("bad-input", { field: "metadata", detail: "metadata" });
+  const given = { ...typed, ...described };
+  const kind = typedKind ?? before?.kind;
+  if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
+  const origin = publicOrigin(deps);
+  const wanted = {
+    ...before,
+    ...given,
+    kind,
+    name,
+    address: given.address ?? before?.address ?? "",
+  };
+  const refused =
+    misfit(wanted) ?? (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
+  if (refused) return refused;
+  return deps.accounting.propose({
+    name: "set-provider",
+    by,
+    provider: {
+      ...given,
+      kind,
+      name,
+      address: wanted.address,
+      ...(secret === undefined ? {} : { secret: deps.secrets.seal(secret) }),
+    },
+    ...defined({ version }),
+  });
+}
+
+/** Removes a service, and ends the sessions that were opened through it. */
+export async function removeProvider(
+  { accounting }: Core,
+  provider: ProviderName,
+  by: Actor,
+): Promise<Outcome<"remove-provider">> {
+  if (!accounting.ask({ name: "provider", provider }))
+    return refuse("no-such-thing", { kind: "provider", name: provider });
+  const removed = await accounting.propose({ name: "remove-provider", by, provider });
+  if (isRefusal(removed)) return removed;
+  for (const { id } of accounting.ask({ name: "sessions-of-ticket", provider }))
+    await accounting.propose({ name: "end-session", by, hash: id });
+  return removed;
+}

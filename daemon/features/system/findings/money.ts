@@ -1,0 +1,41 @@
+// Findings about money: unclaimed coins, online payments and debts.
+import { formatMoney } from "../../../words/format.ts";
+import type { Language } from "../../../words/say.ts";
+import type { SystemContext } from "../service.ts";
+import type { FindingFacts } from "./finding.ts";
+
+/** Money in coin acceptors whose owner is not known, until a cashier counts it. */
+export function* coins({ accounting }: SystemContext): Iterable<FindingFacts> {
+  for (const { till, state } of accounting.ask({ name: "tills" }))
+    if (state?.unclaimed?.length)
+      yield {
+        level: "advice",
+        code: "coins-unclaimed",
+        subject: till.name,
+        facts: { name: till.title ?? till.name },
+      };
+}
+
+/** Reports of payment providers that could not be booked, and notifications that wait at this box. */
+export function* payments({ accounting, payments: online }: SystemContext): Iterable<FindingFacts> {
+  const n = accounting.ask({ name: "payment-findings" }).length;
+  if (n > 0)
+    yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
+  const { overdue, isFull } = online.backlog();
+  if (isFull) yield { level: "needs", code: "payments-inbox-full" };
+  else if (overdue > 0) yield { level: "advice", code: "payments-waiting", facts: { n: overdue } };
+}
+
+export function debts({ accounting, currency }: SystemContext, language: Language): readonly FindingFacts[] {
+  const { count: n, total } = accounting.ask({ name: "debtors", all: false, limit: 0 });
+  return n > 0
+    ? [
+        {
+          level: "advice",
+          code: "debts",
+          facts: { n, amount: formatMoney(language, total, currency) },
+          command: "quoin debt list",
+        },
+      ]
+    : [];
+}

@@ -1,0 +1,70 @@
+// Learns how a reader writes card numbers, from a known card that is shown twice.
+import { cardFormText } from "../../words/card-form.ts";
+import type { CardForm } from "../../domain/reader-profile.ts";
+import type { readerRoutes } from "./routes/readers.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { TerminalName } from "../../domain/ids.ts";
+import type { TerminalsContext } from "./service.ts";
+
+/** Time for a known card to be found and shown twice. */
+const showMs = 60_000;
+/** Readers repeat a card that lies on them; one that is shown again comes later. */
+const againMs = 700;
+
+/** A card is known by the number that was typed, else by belonging to a user. */
+function meant(
+  { accounting, secrets }: TerminalsContext,
+  typed: string | undefined,
+): (number: string) => boolean {
+  if (typed === undefined)
+    return (number) =>
+      accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
+  const index = secrets.cardIndex(typed);
+  return (number) => secrets.cardIndex(number) === index;
+}
+
+async function readTwice(
+  { terminals, clock }: TerminalsContext,
+  terminal: TerminalName,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const first = await terminals.nextText(terminal, signal);
+  if (first === undefined) return [];
+  const at = clock.monotonic();
+  for (;;) {
+    const second = await terminals.nextText(terminal, signal);
+    if (second === undefined) return [first];
+    if (second !== first || clock.monotonic() - at >= againMs) return [first, second];
+  }
+}
+
+interface LearningRequest {
+  /** The number printed on the card. undefined: the card belongs to a user. */
+  readonly number: string | undefined;
+  readonly signal: AbortSignal;
+  readonly language: Language;
+}
+
+/** Waits for a card at the terminal, and lists the forms by which the reader's text gives the card's number. */
+export async function learnForms(
+  deps: TerminalsContext,
+  terminal: TerminalName,
+  { number, signal, language }: LearningRequest,
+): Promise<HandlerAnswer<(typeof readerRoutes)["POST /api/v1/terminals/{terminal}/forms"]>> {
+  const texts = await readTwice(deps, terminal, AbortSignal.any([signal, deps.clock.timeout(showMs)]));
+  const [first, second] = texts;
+  const told = (key: Parameters<typeof say>[1] & `reader.${string}`, forms: readonly CardForm[] = []) => ({
+    read: texts.length,
+    forms: forms.map((form) => ({ form, sentence: cardFormText(language, form) })),
+    sentence: say(language, key),
+  });
+  if (first === undefined) return told("reader.silent");
+  if (second === undefined) return told("reader.once");
+  if (first !== second) return told("reader.differs");
+  const forms = deps.terminals.formsOf(first, meant(deps, number));
+  return told(
+    forms.length === 0 ? "reader.no-form" : forms.length === 1 ? "reader.learnt" : "reader.learnt.several",
+    forms,
+  );
+}

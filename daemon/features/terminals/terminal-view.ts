@@ -1,0 +1,47 @@
+// A terminal and its screen as the API shows them.
+import { noTerminal } from "./find-terminal.ts";
+import { defined } from "../../domain/defined.ts";
+import type { TerminalName } from "../../domain/ids.ts";
+import type { Terminal } from "../../domain/printing.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import type { Language } from "../../words/index.ts";
+import type { ScreenView, TerminalView } from "./routes/terminals.ts";
+import { deviceSentence } from "./device-finding.ts";
+import type { TerminalsContext } from "./service.ts";
+
+export const terminalView = (
+  deps: TerminalsContext,
+  { name, printers, version = 1 }: Terminal,
+  language: Language,
+): TerminalView => ({
+  name,
+  printers: [...printers],
+  version,
+  screens: deps.accounting.ask({ name: "screens", terminal: name }).length,
+  devices: deps.terminals
+    .devices(name)
+    .map(({ name: device, kind, state, changedAt, heardAt, droppedAt, droppedAs, profile, ...rest }) => ({
+      name: device,
+      kind,
+      state,
+      ...(state === "ready"
+        ? {}
+        : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
+      ...defined({ profile, changedAt, heardAt, droppedAt, droppedAs }),
+    })),
+});
+
+export function shown(
+  deps: TerminalsContext,
+  terminal: TerminalName,
+  language: Language,
+): ScreenView | Refusal {
+  const screen = deps.terminals.screen(terminal, language);
+  if (!screen) return noTerminal(terminal);
+  return {
+    terminal,
+    state: screen.state,
+    lines: [...screen.lines],
+    twoLines: [screen.twoLines[0], screen.twoLines[1]],
+  };
+}
