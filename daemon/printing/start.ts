@@ -43,6 +43,7 @@ import { Recovery } from "./jobs/recovery.ts";
 import { Pools } from "./jobs/pools.ts";
 import { type DocumentPeers, Documents, type DocumentsDeps } from "./jobs/remote-documents.ts";
 import { type Deliver, Releases } from "./jobs/release.ts";
+import type { Retention } from "./jobs/retention.ts";
 import { snmpUser } from "./printers/snmp/user.ts";
 import { Spool, type SpoolLimits } from "./spool/spool.ts";
 import { Stops, type StopsParts } from "./jobs/stops.ts";
@@ -116,21 +117,10 @@ export interface Printing {
 
 /** Starts spool, printers, conversion, delivery, releases and intake, and registers each for the shutdown. */
 export async function startPrinting(parts: PrintingParts): Promise<Printing> {
-  const { data, box, config, accounting, clock, random, log, shutdown } = parts;
+  const { box, config, accounting, clock, log, shutdown } = parts;
   const spool = await spoolOf(parts);
-
-  const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock) } : {};
-  const pages = await pageCountsOf(parts);
-  const { guard } = parts;
-  const monitor = await monitorOf(parts, { ...simulated, pages, guard });
-  const conversion = createConversion({
-    directory: data,
-    keepFreeBytes: config.spool.keepFreeBytes,
-    clock,
-    random,
-  });
-  shutdown.add("conversion", () => conversion.close());
-  const delivery = deliveryTo(monitor, spool, pages, conversion, parts);
+  const { conversion, ...printers } = await startPrinters(parts, spool);
+  const { monitor, delivery } = printers;
   const documents = documentsOf(parts, spool);
   const deliver = madeFor(delivery, conversion, (...of) => inspection.toPdf(...of), parts);
   const deletions = new Deletions(clock);
@@ -152,13 +142,70 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const reads = inspection.formats(); // while the spool is looked through
   shutdown.add("deletions", () => deletions.finish());
   const pools = new Pools({ accounting, releases, monitor });
-  const arrivals: Arrivals = arrivalsOf(
-    parts,
-    { spool, releases, pools, monitor, deletions, inspect: inspection.inspect },
-    (job) => intake.settled(job),
-  );
-  const intake = createIntake({
+  const { intake, arrivals } = startIntake(parts, {
     spool,
+    releases,
+    pools,
+    monitor,
+    deletions,
+    inspect: inspection.inspect,
+  });
+  const locks: Locks = locksOf(parts, { spool, intake, inspection });
+  const services = { spool, intake, arrivals, releases, monitor, delivery };
+  const { stops, retention } = await resumeJobs(parts, services, documents);
+  return {
+    ...printers,
+    spool,
+    intake,
+    arrivals,
+    releases,
+    pools,
+    unreadable: countUnreadable({ ...parts, spool }),
+    reads: await reads,
+    picture: inspection.picture,
+    inspect: inspection.inspect,
+    locks,
+    deletions,
+    stops,
+    reprints: () => config.spool.keepPrintedHours > 0,
+    printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
+    away: (job) => documents?.away(job),
+    follow: followBoth(monitor, parts.others?.neighbours),
+    selfTest: () => selfTest(inspection, conversion),
+    giveWay: () => giveWay(inspection, clock),
+  };
+}
+
+/** Starts what talks to printers: their monitor, their page counts, conversion and delivery. */
+async function startPrinters(
+  parts: PrintingParts,
+  spool: Spool,
+): Promise<
+  Pick<Printing, "simulated" | "pages" | "guard" | "monitor" | "delivery"> & {
+    readonly conversion: Conversion;
+  }
+> {
+  const { data, config, guard, clock, random, shutdown } = parts;
+  const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock) } : {};
+  const pages = await pageCountsOf(parts);
+  const monitor = await monitorOf(parts, { ...simulated, pages, guard });
+  const conversion = createConversion({
+    directory: data,
+    keepFreeBytes: config.spool.keepFreeBytes,
+    clock,
+    random,
+  });
+  shutdown.add("conversion", () => conversion.close());
+  const delivery = deliveryTo(monitor, spool, pages, conversion, parts);
+  return { ...simulated, pages, guard, monitor, conversion, delivery };
+}
+
+/** Starts the intake of documents, and the recording of the jobs that it accepts. */
+function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Printing, "intake" | "arrivals"> {
+  const { box, clock, random, log, shutdown } = parts;
+  const arrivals: Arrivals = arrivalsOf(parts, services, (job) => intake.settled(job));
+  const intake = createIntake({
+    spool: services.spool,
     clock,
     random,
     box,
@@ -169,8 +216,17 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     intake.stop();
     arrivals.close();
   });
+  return { intake, arrivals };
+}
 
-  const locks: Locks = locksOf(parts, { spool, intake, inspection });
+/** Takes up the jobs that the last run left, then starts the periodic work. */
+async function resumeJobs(
+  parts: PrintingParts,
+  services: Pick<Printing, "spool" | "intake" | "arrivals" | "releases" | "monitor" | "delivery">,
+  documents: Documents | undefined,
+): Promise<{ readonly stops: Stops; readonly retention: Retention }> {
+  const { box, accounting, clock, log } = parts;
+  const { spool, intake, arrivals, releases, monitor, delivery } = services;
   const isUnsure = await settleSpool(parts, { spool, intake, documents });
   arrivals.resume();
   const recovery = new Recovery({
@@ -198,40 +254,14 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     copies,
     isUnsure,
   });
-  return {
-    spool,
-    intake,
-    arrivals,
-    releases,
-    pools,
-    monitor,
-    guard,
-    pages,
-    delivery,
-    unreadable: countUnreadable({ ...parts, spool }),
-    reads: await reads,
-    picture: inspection.picture,
-    inspect: inspection.inspect,
-    locks,
-    deletions,
-    stops,
-    reprints: () => config.spool.keepPrintedHours > 0,
-    printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
-    away: (job) => documents?.away(job),
-    follow: followBoth(monitor, parts.others?.neighbours),
-    ...simulated,
-    selfTest: () => selfTest(inspection, conversion),
-    giveWay: () => giveWay(inspection, clock),
-  };
+  return { stops, retention };
 }
+
+type ArrivalServices = Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">;
 
 function arrivalsOf(
   { accounting, box, clock, config, log }: PrintingParts,
-  {
-    monitor,
-    deletions,
-    ...printing
-  }: Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">,
+  { monitor, deletions, ...printing }: ArrivalServices,
   recorded: (job: JobId) => void,
 ): Arrivals {
   return new Arrivals({
