@@ -1,14 +1,14 @@
-// Import rules. Each is proven by a planted violation in `test/architecture/imports.test.ts`; the comment is what a developer reads when a
-// rule is broken, so it says what to do instead. `npm run check` applies them to every file.
+// The import rules. `npm run check` applies them to every file, and `test/architecture/imports.test.ts` plants a
+// violation of each. A rule's comment is shown to the developer who breaks it, so it says what to do instead.
 import type { ICruiseOptions, IForbiddenRuleType } from "dependency-cruiser";
 
 const product = "^(daemon|cluster|devices|config)/";
-/** `import type` is free. */
+/** Makes a rule ignore `import type`. */
 const valuesOnly = { dependencyTypesNot: ["type-only" as const] };
 /** Node's own modules have no file extension. */
 const nodeCore = "^[^.]+$";
 
-/** Pure files named as roots; whatever they reach must be pure as well. */
+/** These files are pure, and so is everything that they import. */
 const pureFiles = [
   "^daemon/(domain|state)/",
   "^daemon/ipp-protocol/(codec|encode|message)\\.ts$",
@@ -18,61 +18,77 @@ const pureFiles = [
   "^daemon/terminals/session\\.ts$",
 ];
 
-export const importRules: readonly IForbiddenRuleType[] = [
-  // 1: what decides is pure
+/** The files that list all features: services, routes, commands, and words in each language. */
+export const featureLists = "^daemon/(features|contract|cli/index|words/en|words/fr)\\.ts$";
+
+const features = "^daemon/features/";
+const featureIndex = "^daemon/features/[^/]+/index\\.ts$";
+const routeFiles = "^daemon/features/[^/]+/routes(\\.ts$|/)";
+const handlerFiles = "^daemon/features/[^/]+/handlers(\\.ts$|/)";
+const cliFiles = ["^daemon/cli/", "^daemon/features/[^/]+/cli(\\.ts$|/)"];
+
+const purityRules: readonly IForbiddenRuleType[] = [
   {
-    name: "domain-imports-domain",
-    comment:
-      "daemon/domain is the arithmetic of printing and money: it imports nothing but itself. Pass what it needs as an argument.",
+    name: "domain-imports-only-domain",
+    comment: "daemon/domain imports nothing but itself. Pass what it needs as an argument.",
     from: { path: "^daemon/domain/" },
     to: { pathNot: "^daemon/domain/" },
   },
   {
-    name: "state-imports-state-and-domain",
-    comment:
-      "daemon/state decides from a view and a stamp alone: it imports daemon/state and daemon/domain, nothing else.",
+    name: "state-imports-only-state-and-domain",
+    comment: "daemon/state imports only itself and daemon/domain. Pass what a decision needs in its command.",
     from: { path: "^daemon/state/" },
     to: { pathNot: "^daemon/(state|domain)/" },
   },
   {
-    name: "pure-reaches-no-node-or-package",
+    name: "pure-code-uses-no-node-or-package",
     comment:
-      "Codecs, terminals/session.ts, domain and state are pure: nothing they reach may import Node's core or a package, not even for a type.",
+      "Codecs, terminals/session.ts, domain and state are pure. Neither they nor the files that they import may use Node or a package, even for a type.",
     from: { path: pureFiles },
     to: { reachable: true, path: ["^node_modules/", nodeCore] },
   },
-
-  // 2: leaves
   {
-    name: "leaves-are-strangers",
+    // Biome checks the global timers; the tidy rules check Math.random and process.env.
+    name: "clock-comes-from-runtime",
     comment:
-      "cluster, devices and config know neither each other nor the daemon: daemon/box.ts hands them what they need.",
+      "Take timers and the time from the Clock of daemon/runtime/clock.ts, passed as an argument. Only daemon/main.ts and daemon/runtime use the process.",
+    from: { path: product, pathNot: ["^daemon/runtime/", "^daemon/main\\.ts$"] },
+    to: { path: "^(node:)?(timers|timers/promises|perf_hooks|process)$" },
+  },
+];
+
+/** The libraries are cluster/, devices/ and config/. */
+const libraryRules: readonly IForbiddenRuleType[] = [
+  {
+    name: "libraries-are-independent",
+    comment:
+      "cluster, devices and config import neither each other nor the daemon. Let daemon/box.ts pass them what they need.",
     from: { path: "^(cluster|devices|config)/" },
     to: { path: "^(daemon|cluster|devices|config|webui|image)/", pathNot: "^$1/" },
   },
   {
-    name: "leaves-are-entered-by-index",
+    name: "libraries-are-imported-by-index",
     comment:
-      "cluster, devices and config are entered only by their index.ts: export there what others need. (Tests mirror the tree and may look inside.)",
+      "Import cluster, devices and config by their index.ts, and export there what you need. Only tests may import their other files.",
     from: { path: "^(daemon|cluster|devices|config|webui|image)/([^/]+)" },
     to: { path: "^(cluster|devices|config)/", pathNot: ["^$1/", "^(cluster|devices|config)/index\\.ts$"] },
   },
   {
-    name: "drivers-are-strangers",
-    comment:
-      "A driver folder never imports another one: what two share belongs to devices/transport or to devices itself.",
+    name: "device-drivers-are-independent",
+    comment: "A driver does not import another driver. Move what they share to devices/transport or devices.",
     from: { path: "^devices/(readers|keypads|payments|meters|displays|simulated)/([^/]+)/" },
     to: {
       path: "^devices/(readers|keypads|payments|meters|displays|simulated)/[^/]+/",
       pathNot: "^devices/$1/$2/",
     },
   },
+];
 
-  // 3: one door to replicated state
+const replicatedStateRules: readonly IForbiddenRuleType[] = [
   {
-    name: "cluster-has-three-doors",
+    name: "state-is-reached-through-accounting",
     comment:
-      "Only daemon/accounting.ts, daemon/box.ts and daemon/boxes/ reach cluster/, and the demonstration's box of the past: everyone else proposes and asks through accounting.",
+      "Only daemon/accounting.ts, daemon/box.ts, daemon/boxes/ and the demonstration's boxes import cluster/. Send commands and queries through accounting.",
     from: {
       path: "^(daemon|webui|image)/",
       pathNot: [
@@ -85,146 +101,233 @@ export const importRules: readonly IForbiddenRuleType[] = [
     to: { path: "^cluster/" },
   },
   {
-    name: "box-hands-out-decide",
+    name: "only-the-box-imports-decide",
     comment:
-      "Only daemon/box.ts hands decide to the executor, and the demonstration's box of the past. Types of commands, outcomes and queries are free to all.",
+      "Only daemon/box.ts and daemon/demo/past-box.ts import decide, to pass it to the executor. Send a command through accounting, or use `import type`.",
     from: { pathNot: ["^daemon/box\\.ts$", "^daemon/demo/past-box\\.ts$", "^daemon/state/", "^test/"] },
     to: { path: "^daemon/state/decide(/|\\.ts$)", ...valuesOnly },
   },
+];
 
-  // 4: faces are strangers
+const featureListRules: readonly IForbiddenRuleType[] = [
   {
-    name: "faces-are-strangers",
+    name: "only-the-lists-import-features",
     comment:
-      "api, ipp, lpd, terminals and cli never import each other: what two need lies deeper (printing, people, words). cli may see the types of api/contract, and api those of terminals/screen.ts, which pages draw.",
-    from: { path: "^daemon/(api|ipp|lpd|terminals|cli)/" },
+      "Only daemon/features.ts, contract.ts, cli/index.ts and words/en.ts and fr.ts import features. Move the code out of the feature, or pass it as an argument.",
+    from: { path: "^(daemon|image)/", pathNot: [features, featureLists] },
+    to: { path: features },
+  },
+  {
+    name: "feature-list-imports-index",
+    comment: "daemon/features.ts imports only the index.ts of a feature. Export there what it needs.",
+    from: { path: "^daemon/features\\.ts$" },
+    to: { path: features, pathNot: featureIndex },
+  },
+  {
+    name: "contract-imports-routes",
+    comment: "daemon/contract.ts imports only the routes.ts of a feature. Export there what it needs.",
+    from: { path: "^daemon/contract\\.ts$" },
+    to: { path: features, pathNot: "^daemon/features/[^/]+/routes\\.ts$" },
+  },
+  {
+    name: "command-list-imports-cli",
+    comment: "daemon/cli/index.ts imports only the cli.ts of a feature. Export there what it needs.",
+    from: { path: "^daemon/cli/index\\.ts$" },
+    to: { path: features, pathNot: "^daemon/features/[^/]+/cli\\.ts$" },
+  },
+  {
+    name: "catalogues-import-words",
+    comment:
+      "daemon/words/en.ts imports only the words.en.ts of a feature, and fr.ts only its words.fr.ts. Add the texts there.",
+    from: { path: "^daemon/words/(en|fr)\\.ts$" },
+    to: { path: features, pathNot: "^daemon/features/[^/]+/words\\.$1\\.ts$" },
+  },
+];
+
+const featureRules: readonly IForbiddenRuleType[] = [
+  {
+    name: "features-are-imported-by-entry-files",
+    comment: "Import another feature by its index.ts, routes.ts or cli.ts, and export there what you need.",
+    from: { path: "^daemon/features/([^/]+)/" },
     to: {
-      path: "^daemon/(api|ipp|lpd|terminals|cli)/",
-      pathNot: ["^daemon/$1/", "^daemon/api/contract/", "^daemon/terminals/screen\\.ts$"],
+      path: features,
+      pathNot: ["^daemon/features/$1/", "^daemon/features/[^/]+/(index|routes|cli)\\.ts$"],
     },
   },
   {
-    name: "contract-gives-types-only",
+    name: "routes-and-cli-load-no-service",
     comment:
-      "The contract belongs to daemon/api; cli and webui take its types (import type), never its code.",
-    from: { path: "^(daemon/(?!api/)|webui/)" },
-    to: { path: "^daemon/api/contract/", ...valuesOnly },
+      "Routes and commands must load without the server, so they load no feature's index.ts or handlers. Use `import type`, or move the value to daemon/domain.",
+    from: { path: [routeFiles, ...cliFiles] },
+    to: { path: [featureIndex, handlerFiles], ...valuesOnly },
   },
   {
-    name: "webui-sees-contract-and-words",
+    name: "only-the-index-imports-handlers",
     comment:
-      "webui sees the types of daemon/api/contract and the words of daemon/words, nothing else outside its own folder.",
+      "Only a feature's index.ts and its other handlers import its handlers. Move what else needs this code into a service.",
+    from: { path: features, pathNot: [featureIndex, handlerFiles] },
+    to: { path: handlerFiles },
+  },
+  {
+    name: "handlers-start-no-timer",
+    comment: "A handler answers a request. Start periodic work in the feature's index.ts or in a service.",
+    from: { path: handlerFiles },
+    to: { path: "^daemon/runtime/schedule\\.ts$" },
+  },
+];
+
+const serverAndClientRules: readonly IForbiddenRuleType[] = [
+  {
+    name: "servers-are-independent",
+    comment:
+      "http, ipp, lpd and terminals import neither each other nor cli. Move what they share to a lower folder, such as printing or words.",
+    from: { path: "^daemon/(http|ipp|lpd|terminals)/" },
+    to: { path: "^daemon/(http|ipp|lpd|terminals|cli)/", pathNot: "^daemon/$1/" },
+  },
+  {
+    name: "cli-imports-no-server",
+    comment:
+      "daemon/cli is a client. Of http, ipp, lpd and terminals it takes only the types of http/route.ts. Call a route instead.",
+    from: { path: "^daemon/cli/" },
+    to: { path: "^daemon/(http|ipp|lpd|terminals)/", pathNot: "^daemon/http/route\\.ts$" },
+  },
+  {
+    name: "only-the-feature-list-loads-the-contract",
+    comment: "daemon/contract.ts loads every route. Outside daemon/features.ts, use `import type`.",
+    from: { path: "^(daemon|webui)/", pathNot: "^daemon/features\\.ts$" },
+    to: { path: "^daemon/contract\\.ts$", ...valuesOnly },
+  },
+  {
+    name: "clients-take-only-types-of-routes",
+    comment: "The command line and the pages load neither routes nor daemon/http. Use `import type`.",
+    from: { path: [...cliFiles, "^webui/"] },
+    to: { path: [routeFiles, "^daemon/http/"], ...valuesOnly },
+  },
+  {
+    name: "pages-import-only-the-api-and-words",
+    comment:
+      "Outside webui, a page imports only daemon/words and the types of the API: the contract, routes, and http's route.ts, schemas/ and openapi-document.ts.",
     from: { path: "^webui/" },
     to: {
       path: "^(daemon|cluster|devices|config|image)/",
-      pathNot: ["^daemon/api/contract/", "^daemon/words/"],
+      pathNot: [
+        "^daemon/contract\\.ts$",
+        routeFiles,
+        "^daemon/http/(route|openapi-document)\\.ts$",
+        "^daemon/http/schemas/",
+        "^daemon/words/",
+      ],
     },
   },
   {
-    name: "pages-are-strangers",
-    comment: "admin, portal and kiosk share only webui/shared.",
+    name: "web-apps-are-independent",
+    comment: "admin, portal and kiosk do not import each other. Move what they share to webui/shared.",
     from: { path: "^webui/(admin|portal|kiosk|shared)/" },
     to: { path: "^webui/(admin|portal|kiosk)/", pathNot: "^webui/$1/" },
   },
+];
 
-  // 5: one start, no test on the box, a graph without knots
+/** What a box loads when it starts, and what it must not load. */
+const startupRules: readonly IForbiddenRuleType[] = [
   {
-    name: "main-starts-the-box",
+    name: "only-main-starts-a-box",
     comment:
-      "Only daemon/main.ts starts a box: it owns signals and exit codes. Start `main.ts run` as a process instead.",
-    // A process for the boxes of tests, with nothing of its own.
+      "Only daemon/main.ts starts a box, because it handles signals and exit codes. Start `main.ts run` as a process instead.",
+    // box-host.ts is the process that runs the boxes of end-to-end tests.
     from: { pathNot: "^(daemon/main|test/e2e/box-host)\\.ts$" },
     to: { path: "^daemon/box\\.ts$", ...valuesOnly },
   },
   {
-    name: "demo-is-nobodys",
-    comment:
-      "daemon/demo is the demonstration's own: no box has it, and it uses the command line as people do, by starting it.",
-    from: { path: "^(daemon|webui|image)/", pathNot: ["^daemon/demo(/|\\.ts$|-cluster\\.ts$)"] },
-    to: { path: "^daemon/demo/" },
-  },
-  {
     name: "nothing-imports-main",
-    comment: "daemon/main.ts is where the process begins; importing it would start it.",
+    comment: "Importing daemon/main.ts or daemon/demo.ts runs it. Move what you need to another file.",
     from: {},
     to: { path: "^daemon/(main|demo)\\.ts$" },
   },
   {
-    name: "nothing-imports-test",
-    comment: "What runs on a box does not lean on test/.",
+    name: "product-imports-no-demo",
+    comment: "A box is installed without daemon/demo. Move what you need out of that folder.",
+    from: { path: "^(daemon|webui|image)/", pathNot: ["^daemon/demo(/|\\.ts$|-cluster\\.ts$)"] },
+    to: { path: "^daemon/demo/" },
+  },
+  {
+    name: "product-imports-no-test",
+    comment: "A box is installed without test/. Move what you need out of that folder.",
     from: { pathNot: "^test/" },
     to: { path: "^test/" },
   },
   {
-    name: "no-cycles",
-    comment:
-      "Files that import each other cannot be read one after the other: move what both need into a third.",
-    from: {},
-    to: { circular: true },
-  },
-  {
-    name: "no-orphans",
-    comment: "Nothing imports this file and it imports nothing: delete it, or use it.",
-    // setup.mjs runs before anything is installed and therefore imports only Node; other starting points import something of ours.
-    from: { orphan: true, pathNot: ["^setup\\.mjs$", "\\.d\\.m?ts$", "^webui/shared/public/"] },
-    to: {},
-  },
-  {
-    name: "no-dev-dependency-on-the-box",
-    comment:
-      "The box is installed without dev dependencies: move the package to dependencies in package.json, or do without.",
-    from: { path: product },
-    to: { dependencyTypes: ["npm-dev"], ...valuesOnly, pathNot: "^node_modules/@types/" },
-  },
-  {
-    name: "declared-and-resolvable",
-    comment:
-      "This import finds nothing, or a package that package.json does not name: name it there (exact version), or mend the path.",
-    from: {},
-    to: { couldNotResolve: true },
-  },
-  {
-    name: "declared-packages-only",
-    comment:
-      "The package is here only because another one needs it: name it in package.json (exact version).",
-    from: {},
-    to: { dependencyTypes: ["npm-no-pkg", "npm-unknown"] },
-  },
-
-  // 6: clock and chance (the globals are biome's, Math.random and process.env the tidy test's)
-  {
-    name: "clock-comes-from-runtime",
-    comment:
-      "Timers and clocks come from daemon/runtime/clock.ts, passed as arguments; the process itself belongs to daemon/main.ts.",
-    from: { path: product, pathNot: ["^daemon/runtime/", "^daemon/main\\.ts$"] },
-    to: { path: "^(node:)?(timers|timers/promises|perf_hooks|process)$" },
-  },
-
-  // Parts that `quoin run` must not load
-  {
     name: "cli-is-loaded-on-demand",
     comment:
-      "`quoin run` never loads the command line: daemon/main.ts imports daemon/cli dynamically, and nothing else does.",
-    from: { path: product, pathNot: "^daemon/cli/" },
-    to: { path: "^daemon/cli/", dynamic: false, ...valuesOnly },
+      "`quoin run` must not load daemon/cli or a feature's cli files; daemon/main.ts imports them dynamically. Move what you need out of them.",
+    from: { path: product, pathNot: cliFiles },
+    to: { path: cliFiles, dynamic: false, ...valuesOnly },
   },
   {
-    name: "yargs-belongs-to-cli",
-    comment: "yargs costs start-up memory: only daemon/cli uses it.",
-    from: { path: product, pathNot: "^daemon/cli/" },
+    name: "only-cli-imports-yargs",
+    comment: "yargs costs memory at start-up. Use it only in daemon/cli and in a feature's cli files.",
+    from: { path: product, pathNot: cliFiles },
     to: { path: "^node_modules/yargs" },
   },
   {
     name: "hardware-is-loaded-on-demand",
     comment:
-      "node-hid, serialport and koffi are optional and native: import them dynamically, when config names such a device, so that a box without them starts.",
+      "node-hid, serialport and koffi are optional native packages. Import them dynamically, so that a box starts without them.",
     from: {},
     to: { path: "^node_modules/(node-hid|serialport|@serialport|koffi)/", dynamic: false, ...valuesOnly },
   },
 ];
 
+/** Circles of folders are found by `folder-circles.ts`. */
+const graphRules: readonly IForbiddenRuleType[] = [
+  {
+    name: "no-circle-of-files",
+    comment: "These files import each other. Move what both need to a third file.",
+    from: {},
+    to: { circular: true },
+  },
+  {
+    name: "no-orphans",
+    comment: "Nothing imports this file and it imports nothing. Delete it, or use it.",
+    // setup.mjs runs before anything is installed, so it imports only Node.
+    from: { orphan: true, pathNot: ["^setup\\.mjs$", "\\.d\\.m?ts$", "^webui/shared/public/"] },
+    to: {},
+  },
+  {
+    name: "imports-resolve",
+    comment:
+      "This import finds nothing. Correct the path, or add the package to package.json (exact version).",
+    from: {},
+    to: { couldNotResolve: true },
+  },
+  {
+    name: "packages-are-declared",
+    comment:
+      "This package is installed only because another one needs it. Add it to package.json (exact version).",
+    from: {},
+    to: { dependencyTypes: ["npm-no-pkg", "npm-unknown"] },
+  },
+  {
+    name: "product-imports-no-dev-dependency",
+    comment:
+      "A box is installed without dev dependencies. Move the package to dependencies in package.json, or do without it.",
+    from: { path: product },
+    to: { dependencyTypes: ["npm-dev"], ...valuesOnly, pathNot: "^node_modules/@types/" },
+  },
+];
+
+export const importRules: readonly IForbiddenRuleType[] = [
+  ...purityRules,
+  ...libraryRules,
+  ...replicatedStateRules,
+  ...featureListRules,
+  ...featureRules,
+  ...serverAndClientRules,
+  ...startupRules,
+  ...graphRules,
+];
+
 export const importOptions: ICruiseOptions = {
-  tsPreCompilationDeps: true, // types count: a type says who knows whom
+  tsPreCompilationDeps: true, // Imports of types count too.
   doNotFollow: { path: "node_modules/" },
   exclude: { path: ["^webui/dist/"] },
   enhancedResolveOptions: {

@@ -1,7 +1,8 @@
-// Tests every import rule on a tree that breaks it, and on one beside it that does the same thing rightly.
+// Tests every import rule on planted imports that break it, and on the nearest imports that it allows.
 import assert from "node:assert/strict";
-import { join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
+import { folderCircleRule } from "./folder-circles.ts";
 import { importRules } from "./import-rules.ts";
 import { cruiseTree } from "./imports.ts";
 import { type Files, scratchTree } from "./scratch.ts";
@@ -27,164 +28,334 @@ const packages: Files = {
   ),
 };
 
-const value = (from: string): string => `import { x } from "${from}";\nexport const y = x;\n`;
-const type = (from: string): string => `import type { x } from "${from}";\nexport type Y = typeof x;\n`;
-const onDemand = (from: string): string => `export const load = () => import("${from}");\n`;
-const leaf = "export const x = 1;\n";
+/** Returns a file with one import, and the imported file if that is not a package. */
+function plantImport(from: string, to: string, statement: (specifier: string) => string): Files {
+  if (!to.endsWith(".ts")) return { [from]: statement(to) };
+  return { [from]: statement(`./${relative(dirname(from), to)}`), [to]: "" };
+}
 
-/** rule → a tree that breaks it, and one that comes as near as is allowed. */
-const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
-  "domain-imports-domain": {
-    breaks: { "daemon/domain/price.ts": type("../state/keys.ts"), "daemon/state/keys.ts": leaf },
-    keeps: { "daemon/domain/price.ts": value("./money.ts"), "daemon/domain/money.ts": leaf },
+const valueImport = (from: string, to: string): Files =>
+  plantImport(from, to, (specifier) => `import { x } from "${specifier}";\nexport const y = x;\n`);
+const typeImport = (from: string, to: string): Files =>
+  plantImport(from, to, (specifier) => `import type { X } from "${specifier}";\nexport type Y = X;\n`);
+const dynamicImport = (from: string, to: string): Files =>
+  plantImport(from, to, (specifier) => `export const load = () => import("${specifier}");\n`);
+
+/** Joins several planted imports into one tree. A file that occurs twice gets both contents. */
+function joinTrees(...trees: readonly Files[]): Files {
+  const joined: Record<string, string> = {};
+  for (const [path, text] of trees.flatMap((tree) => Object.entries(tree)))
+    joined[path] = (joined[path] ?? "") + text;
+  return joined;
+}
+
+interface PlantedImports {
+  /** Each of these breaks the rule by itself. */
+  readonly forbidden: readonly Files[];
+  /** All of these together do not. */
+  readonly allowed: readonly Files[];
+}
+
+const planted: Readonly<Record<string, PlantedImports>> = {
+  "domain-imports-only-domain": {
+    forbidden: [typeImport("daemon/domain/price.ts", "daemon/state/keys.ts")],
+    allowed: [valueImport("daemon/domain/price.ts", "daemon/domain/money.ts")],
   },
-  "state-imports-state-and-domain": {
-    breaks: { "daemon/state/view.ts": type("../runtime/clock.ts"), "daemon/runtime/clock.ts": leaf },
-    keeps: { "daemon/state/view.ts": value("../domain/money.ts"), "daemon/domain/money.ts": leaf },
+  "state-imports-only-state-and-domain": {
+    forbidden: [typeImport("daemon/state/view.ts", "daemon/runtime/clock.ts")],
+    allowed: [valueImport("daemon/state/view.ts", "daemon/domain/money.ts")],
   },
-  "pure-reaches-no-node-or-package": {
-    breaks: {
-      "daemon/ipp-protocol/codec.ts": value("./tables.ts"),
-      "daemon/ipp-protocol/tables.ts": value("node:fs"),
-    },
-    keeps: {
-      "daemon/ipp-protocol/codec.ts": value("./message.ts"),
-      "daemon/ipp-protocol/message.ts": leaf,
-      "daemon/ipp/server/server.ts": value("node:http"),
-    },
-  },
-  "leaves-are-strangers": {
-    breaks: { "cluster/peers.ts": type("../config/index.ts"), "config/index.ts": leaf },
-    keeps: { "cluster/peers.ts": type("./index.ts"), "cluster/index.ts": leaf },
-  },
-  "leaves-are-entered-by-index": {
-    breaks: { "daemon/box.ts": type("../devices/registry.ts"), "devices/registry.ts": leaf },
-    keeps: {
-      "daemon/box.ts": value("../devices/index.ts"),
-      "devices/index.ts": value("./registry.ts"),
-      "devices/registry.ts": leaf,
-    },
-  },
-  "drivers-are-strangers": {
-    breaks: { "devices/readers/a/driver.ts": value("../b/codec.ts"), "devices/readers/b/codec.ts": leaf },
-    keeps: { "devices/readers/a/driver.ts": value("../../contract.ts"), "devices/contract.ts": leaf },
-  },
-  "cluster-has-three-doors": {
-    breaks: { "daemon/books/keeper.ts": type("../../cluster/index.ts"), "cluster/index.ts": leaf },
-    keeps: { "daemon/accounting.ts": value("../cluster/index.ts"), "cluster/index.ts": leaf },
-  },
-  "box-hands-out-decide": {
-    breaks: {
-      "daemon/printing/jobs/release.ts": value("../../state/decide/index.ts"),
-      "daemon/state/decide/index.ts": leaf,
-    },
-    keeps: {
-      "daemon/printing/jobs/release.ts": type("../../state/decide/index.ts"),
-      "daemon/state/decide/index.ts": leaf,
-    },
-  },
-  "faces-are-strangers": {
-    breaks: { "daemon/api/jobs.ts": type("../ipp/server/server.ts"), "daemon/ipp/server/server.ts": leaf },
-    keeps: { "daemon/cli/job.ts": type("../api/contract/jobs.ts"), "daemon/api/contract/jobs.ts": leaf },
-  },
-  "contract-gives-types-only": {
-    breaks: { "daemon/cli/job.ts": value("../api/contract/jobs.ts"), "daemon/api/contract/jobs.ts": leaf },
-    keeps: { "daemon/cli/job.ts": type("../api/contract/jobs.ts"), "daemon/api/contract/jobs.ts": leaf },
-  },
-  "webui-sees-contract-and-words": {
-    breaks: {
-      "webui/shared/money.ts": value("../../daemon/domain/money.ts"),
-      "daemon/domain/money.ts": leaf,
-    },
-    keeps: { "webui/shared/say.ts": value("../../daemon/words/fr.ts"), "daemon/words/fr.ts": leaf },
-  },
-  "pages-are-strangers": {
-    breaks: { "webui/admin/users.ts": value("../portal/jobs.ts"), "webui/portal/jobs.ts": leaf },
-    keeps: { "webui/admin/users.ts": value("../shared/table.ts"), "webui/shared/table.ts": leaf },
-  },
-  "main-starts-the-box": {
-    breaks: { "test/daemon/box.test.ts": value("../../daemon/box.ts"), "daemon/box.ts": leaf },
-    keeps: { "daemon/main.ts": value("./box.ts"), "daemon/box.ts": leaf },
-  },
-  "demo-is-nobodys": {
-    breaks: { "daemon/printing/start.ts": value("../demo/school.ts"), "daemon/demo/school.ts": leaf },
-    keeps: { "daemon/demo.ts": value("./demo/school.ts"), "daemon/demo/school.ts": leaf },
-  },
-  "nothing-imports-main": {
-    breaks: { "test/daemon/main.test.ts": value("../../daemon/main.ts"), "daemon/main.ts": leaf },
-    keeps: { "daemon/main.ts": value("./box.ts"), "daemon/box.ts": leaf },
-  },
-  "nothing-imports-test": {
-    breaks: { "daemon/demo.ts": type("../test/fakes/printer.ts"), "test/fakes/printer.ts": leaf },
-    keeps: {
-      "test/fakes/printer.ts": value("../../daemon/ipp-protocol/message.ts"),
-      "daemon/ipp-protocol/message.ts": leaf,
-    },
-  },
-  "no-cycles": {
-    breaks: {
-      "daemon/books/a.ts": value("./b.ts"),
-      "daemon/books/b.ts": value("./c.ts"),
-      "daemon/books/c.ts": type("./a.ts"),
-    },
-    keeps: {
-      "daemon/books/a.ts": value("./b.ts"),
-      "daemon/books/b.ts": value("./c.ts"),
-      "daemon/books/c.ts": leaf,
-    },
-  },
-  "no-orphans": {
-    breaks: { "daemon/books/alone.ts": leaf },
-    keeps: { "setup.mjs": leaf },
-  },
-  "no-dev-dependency-on-the-box": {
-    breaks: { "daemon/books/rows.ts": value("fast-check") },
-    keeps: { "test/books/rows.test.ts": value("fast-check") },
-  },
-  "declared-and-resolvable": {
-    breaks: { "daemon/books/rows.ts": value("./gone.ts") },
-    keeps: { "daemon/books/rows.ts": value("zod") },
-  },
-  "declared-packages-only": {
-    breaks: { "daemon/books/rows.ts": value("stray") },
-    keeps: { "daemon/books/rows.ts": value("zod") },
+  "pure-code-uses-no-node-or-package": {
+    forbidden: [
+      joinTrees(
+        valueImport("daemon/ipp-protocol/codec.ts", "daemon/ipp-protocol/tables.ts"),
+        valueImport("daemon/ipp-protocol/tables.ts", "node:fs"),
+      ),
+      typeImport("daemon/lpd/codec.ts", "zod"),
+    ],
+    allowed: [
+      valueImport("daemon/ipp-protocol/codec.ts", "daemon/ipp-protocol/message.ts"),
+      valueImport("daemon/ipp-protocol/client.ts", "node:http"),
+    ],
   },
   "clock-comes-from-runtime": {
-    breaks: { "cluster/peers.ts": value("node:timers/promises") },
-    keeps: { "daemon/runtime/clock.ts": value("node:timers/promises") },
+    forbidden: [valueImport("cluster/peers.ts", "node:timers/promises")],
+    allowed: [valueImport("daemon/runtime/clock.ts", "node:timers/promises")],
+  },
+  "libraries-are-independent": {
+    forbidden: [typeImport("cluster/peers.ts", "config/index.ts")],
+    allowed: [typeImport("cluster/peers.ts", "cluster/index.ts")],
+  },
+  "libraries-are-imported-by-index": {
+    forbidden: [typeImport("daemon/box.ts", "devices/registry.ts")],
+    allowed: [
+      valueImport("daemon/box.ts", "devices/index.ts"),
+      valueImport("devices/index.ts", "devices/registry.ts"),
+    ],
+  },
+  "device-drivers-are-independent": {
+    forbidden: [valueImport("devices/readers/a/driver.ts", "devices/readers/b/codec.ts")],
+    allowed: [valueImport("devices/readers/a/driver.ts", "devices/contract.ts")],
+  },
+  "state-is-reached-through-accounting": {
+    forbidden: [typeImport("daemon/books/keeper.ts", "cluster/index.ts")],
+    allowed: [valueImport("daemon/accounting.ts", "cluster/index.ts")],
+  },
+  "only-the-box-imports-decide": {
+    forbidden: [valueImport("daemon/printing/release.ts", "daemon/state/decide/index.ts")],
+    allowed: [typeImport("daemon/printing/release.ts", "daemon/state/decide/index.ts")],
+  },
+  "only-the-lists-import-features": {
+    forbidden: [
+      typeImport("daemon/printing/start.ts", "daemon/features/jobs/index.ts"),
+      typeImport("daemon/cli/context.ts", "daemon/features/jobs/cli.ts"),
+      dynamicImport("daemon/main.ts", "daemon/features/jobs/index.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features.ts", "daemon/features/jobs/index.ts"),
+      valueImport("daemon/contract.ts", "daemon/features/jobs/routes.ts"),
+      valueImport("daemon/cli/index.ts", "daemon/features/jobs/cli.ts"),
+      valueImport("daemon/words/en.ts", "daemon/features/jobs/words.en.ts"),
+    ],
+  },
+  "feature-list-imports-index": {
+    forbidden: [typeImport("daemon/features.ts", "daemon/features/jobs/service.ts")],
+    allowed: [valueImport("daemon/features.ts", "daemon/features/jobs/index.ts")],
+  },
+  "contract-imports-routes": {
+    forbidden: [valueImport("daemon/contract.ts", "daemon/features/jobs/index.ts")],
+    allowed: [valueImport("daemon/contract.ts", "daemon/features/jobs/routes.ts")],
+  },
+  "command-list-imports-cli": {
+    forbidden: [valueImport("daemon/cli/index.ts", "daemon/features/jobs/cli/list.ts")],
+    allowed: [valueImport("daemon/cli/index.ts", "daemon/features/jobs/cli.ts")],
+  },
+  "catalogues-import-words": {
+    forbidden: [
+      valueImport("daemon/words/en.ts", "daemon/features/jobs/index.ts"),
+      valueImport("daemon/words/fr.ts", "daemon/features/jobs/words.en.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/words/en.ts", "daemon/features/jobs/words.en.ts"),
+      valueImport("daemon/words/fr.ts", "daemon/features/jobs/words.fr.ts"),
+    ],
+  },
+  "features-are-imported-by-entry-files": {
+    forbidden: [
+      typeImport("daemon/features/jobs/service.ts", "daemon/features/people/service.ts"),
+      typeImport("daemon/features/jobs/routes.ts", "daemon/features/people/routes/users.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features/jobs/service.ts", "daemon/features/people/index.ts"),
+      valueImport("daemon/features/jobs/routes.ts", "daemon/features/people/routes.ts"),
+      valueImport("daemon/features/jobs/cli.ts", "daemon/features/people/cli.ts"),
+      valueImport("daemon/features/jobs/index.ts", "daemon/features/jobs/service.ts"),
+    ],
+  },
+  "routes-and-cli-load-no-service": {
+    forbidden: [
+      valueImport("daemon/features/jobs/routes/list.ts", "daemon/features/people/index.ts"),
+      valueImport("daemon/features/jobs/cli.ts", "daemon/features/jobs/handlers.ts"),
+    ],
+    allowed: [
+      typeImport("daemon/features/jobs/routes/list.ts", "daemon/features/people/index.ts"),
+      valueImport("daemon/features/jobs/cli.ts", "daemon/features/people/cli.ts"),
+    ],
+  },
+  "only-the-index-imports-handlers": {
+    forbidden: [
+      typeImport("daemon/features/jobs/service.ts", "daemon/features/jobs/handlers/list.ts"),
+      valueImport("daemon/features/jobs/service.ts", "daemon/features/jobs/handlers.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features/jobs/index.ts", "daemon/features/jobs/handlers.ts"),
+      valueImport("daemon/features/jobs/handlers.ts", "daemon/features/jobs/handlers/list.ts"),
+      valueImport("daemon/features/jobs/handlers/list.ts", "daemon/features/jobs/handlers/present.ts"),
+    ],
+  },
+  "handlers-start-no-timer": {
+    forbidden: [
+      valueImport("daemon/features/jobs/handlers.ts", "daemon/runtime/schedule.ts"),
+      valueImport("daemon/features/jobs/handlers/list.ts", "daemon/runtime/schedule.ts"),
+    ],
+    allowed: [valueImport("daemon/features/jobs/index.ts", "daemon/runtime/schedule.ts")],
+  },
+  "servers-are-independent": {
+    forbidden: [
+      typeImport("daemon/http/api.ts", "daemon/ipp/server/server.ts"),
+      typeImport("daemon/lpd/wire.ts", "daemon/http/route.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/http/api.ts", "daemon/http/route.ts"),
+      valueImport("daemon/ipp/server/server.ts", "daemon/ipp-protocol/codec.ts"),
+    ],
+  },
+  "cli-imports-no-server": {
+    forbidden: [typeImport("daemon/cli/client.ts", "daemon/http/server.ts")],
+    allowed: [typeImport("daemon/cli/client.ts", "daemon/http/route.ts")],
+  },
+  "only-the-feature-list-loads-the-contract": {
+    forbidden: [
+      valueImport("daemon/cli/client.ts", "daemon/contract.ts"),
+      valueImport("webui/shared/api.ts", "daemon/contract.ts"),
+    ],
+    allowed: [
+      typeImport("daemon/cli/client.ts", "daemon/contract.ts"),
+      valueImport("daemon/features.ts", "daemon/contract.ts"),
+    ],
+  },
+  "clients-take-only-types-of-routes": {
+    forbidden: [
+      valueImport("daemon/features/jobs/cli.ts", "daemon/features/jobs/routes.ts"),
+      valueImport("webui/portal/jobs.ts", "daemon/features/jobs/routes/list.ts"),
+      valueImport("webui/shared/api.ts", "daemon/http/route.ts"),
+    ],
+    allowed: [
+      typeImport("daemon/features/jobs/cli.ts", "daemon/features/jobs/routes.ts"),
+      typeImport("webui/portal/jobs.ts", "daemon/features/jobs/routes/list.ts"),
+      typeImport("webui/shared/api.ts", "daemon/http/route.ts"),
+    ],
+  },
+  "pages-import-only-the-api-and-words": {
+    forbidden: [
+      valueImport("webui/shared/money.ts", "daemon/domain/money.ts"),
+      typeImport("webui/portal/jobs.ts", "daemon/features/jobs/index.ts"),
+      typeImport("webui/shared/api.ts", "daemon/http/server.ts"),
+    ],
+    allowed: [
+      valueImport("webui/shared/say.ts", "daemon/words/fr.ts"),
+      typeImport("webui/portal/jobs.ts", "daemon/features/jobs/routes.ts"),
+      typeImport("webui/shared/api.ts", "daemon/contract.ts"),
+      typeImport("webui/shared/price.ts", "daemon/http/schemas/price-line.ts"),
+    ],
+  },
+  "web-apps-are-independent": {
+    forbidden: [valueImport("webui/admin/users.ts", "webui/portal/jobs.ts")],
+    allowed: [valueImport("webui/admin/users.ts", "webui/shared/table.ts")],
+  },
+  "only-main-starts-a-box": {
+    forbidden: [valueImport("test/daemon/box.test.ts", "daemon/box.ts")],
+    allowed: [valueImport("daemon/main.ts", "daemon/box.ts")],
+  },
+  "nothing-imports-main": {
+    forbidden: [valueImport("test/daemon/main.test.ts", "daemon/main.ts")],
+    allowed: [valueImport("daemon/main.ts", "daemon/box.ts")],
+  },
+  "product-imports-no-demo": {
+    forbidden: [valueImport("daemon/printing/start.ts", "daemon/demo/school.ts")],
+    allowed: [valueImport("daemon/demo.ts", "daemon/demo/school.ts")],
+  },
+  "product-imports-no-test": {
+    forbidden: [typeImport("daemon/demo.ts", "test/fakes/printer.ts")],
+    allowed: [valueImport("test/fakes/printer.ts", "daemon/ipp-protocol/message.ts")],
   },
   "cli-is-loaded-on-demand": {
-    breaks: { "daemon/main.ts": value("./cli/index.ts"), "daemon/cli/index.ts": leaf },
-    keeps: { "daemon/main.ts": onDemand("./cli/index.ts"), "daemon/cli/index.ts": leaf },
+    forbidden: [
+      valueImport("daemon/main.ts", "daemon/cli/index.ts"),
+      valueImport("daemon/features/jobs/index.ts", "daemon/features/jobs/cli.ts"),
+      valueImport("daemon/features/jobs/service.ts", "daemon/features/jobs/cli/list.ts"),
+    ],
+    allowed: [
+      dynamicImport("daemon/main.ts", "daemon/cli/index.ts"),
+      valueImport("daemon/features/jobs/cli.ts", "daemon/cli/table.ts"),
+    ],
   },
-  "yargs-belongs-to-cli": {
-    breaks: { "daemon/main.ts": onDemand("yargs") },
-    keeps: { "daemon/cli/index.ts": value("yargs") },
+  "only-cli-imports-yargs": {
+    forbidden: [
+      dynamicImport("daemon/main.ts", "yargs"),
+      valueImport("daemon/features/jobs/index.ts", "yargs"),
+    ],
+    allowed: [
+      valueImport("daemon/cli/index.ts", "yargs"),
+      valueImport("daemon/features/jobs/cli/list.ts", "yargs"),
+    ],
   },
   "hardware-is-loaded-on-demand": {
-    breaks: { "devices/transport/hid.ts": value("node-hid") },
-    keeps: { "devices/transport/hid.ts": `${onDemand("node-hid")}${type("serialport")}` },
+    forbidden: [valueImport("devices/transport/hid.ts", "node-hid")],
+    allowed: [
+      dynamicImport("devices/transport/hid.ts", "node-hid"),
+      typeImport("devices/transport/serial.ts", "serialport"),
+    ],
+  },
+  "no-circle-of-files": {
+    forbidden: [
+      joinTrees(
+        valueImport("daemon/books/a.ts", "daemon/books/b.ts"),
+        valueImport("daemon/books/b.ts", "daemon/books/c.ts"),
+        typeImport("daemon/books/c.ts", "daemon/books/a.ts"),
+      ),
+    ],
+    allowed: [
+      valueImport("daemon/books/a.ts", "daemon/books/b.ts"),
+      valueImport("daemon/books/b.ts", "daemon/books/c.ts"),
+    ],
+  },
+  "no-circle-of-folders": {
+    forbidden: [
+      joinTrees(
+        valueImport("daemon/printing/a.ts", "daemon/ipp/b.ts"),
+        typeImport("daemon/ipp/c.ts", "daemon/printing/d.ts"),
+      ),
+      joinTrees(
+        typeImport("daemon/core.ts", "daemon/http/a.ts"),
+        typeImport("daemon/http/b.ts", "daemon/core.ts"),
+      ),
+      joinTrees(
+        valueImport("daemon/features/jobs/a.ts", "daemon/features/people/index.ts"),
+        valueImport("daemon/features/people/b.ts", "daemon/features/credit/index.ts"),
+        typeImport("daemon/features/credit/c.ts", "daemon/features/jobs/index.ts"),
+      ),
+      joinTrees(
+        valueImport("webui/admin/jobs/a.ts", "webui/admin/people/b.ts"),
+        typeImport("webui/admin/people/c.ts", "webui/admin/jobs/d.ts"),
+      ),
+    ],
+    allowed: [
+      valueImport("daemon/cli/index.ts", "daemon/features/jobs/cli.ts"),
+      valueImport("daemon/features/jobs/cli.ts", "daemon/cli/client.ts"),
+      typeImport("daemon/cli/client.ts", "daemon/contract.ts"),
+      valueImport("daemon/contract.ts", "daemon/features/jobs/routes.ts"),
+      valueImport("daemon/features/jobs/routes.ts", "daemon/features/people/routes.ts"),
+      valueImport("daemon/printing/jobs/a.ts", "daemon/printing/spool/b.ts"),
+      valueImport("daemon/printing/spool/c.ts", "daemon/printing/jobs/d.ts"),
+    ],
+  },
+  "no-orphans": {
+    forbidden: [{ "daemon/books/alone.ts": "" }],
+    allowed: [{ "setup.mjs": "" }],
+  },
+  "imports-resolve": {
+    forbidden: [{ "daemon/books/rows.ts": 'import "./gone.ts";\n' }],
+    allowed: [valueImport("daemon/books/rows.ts", "zod")],
+  },
+  "packages-are-declared": {
+    forbidden: [valueImport("daemon/books/rows.ts", "stray")],
+    allowed: [valueImport("daemon/books/rows.ts", "zod")],
+  },
+  "product-imports-no-dev-dependency": {
+    forbidden: [valueImport("daemon/books/rows.ts", "fast-check")],
+    allowed: [valueImport("test/books/rows.test.ts", "fast-check")],
   },
 };
 
 test("every import rule has a planted violation, and every planted violation a rule", () => {
-  assert.deepEqual(Object.keys(planted).sort(), importRules.map((rule) => rule.name ?? "").sort());
+  const names = [...importRules, folderCircleRule].map((rule) => rule.name ?? "");
+  assert.deepEqual(Object.keys(planted).sort(), names.sort());
 });
 
-for (const [rule, { breaks, keeps }] of Object.entries(planted)) {
-  test(`import rule ${rule} reports its violation and nothing beside it`, async (t) => {
-    const broken = await cruiseTree(scratchTree(t, { ...packages, ...breaks }));
-    assert.ok(
-      broken.broken.some((found) => found.rule === rule),
-      `expected ${rule}, found ${JSON.stringify(broken.broken)}`,
-    );
-    assert.ok(broken.broken.every((found) => found.remedy.length > 20));
-    const kept = await cruiseTree(scratchTree(t, { ...packages, ...keeps }));
-    assert.deepEqual(
-      kept.broken.filter((found) => found.rule === rule),
-      [],
-    );
-    assert.ok(kept.modules > 0);
+for (const [rule, { forbidden, allowed }] of Object.entries(planted)) {
+  test(`import rule ${rule} reports its violations and allows the nearest correct imports`, async (t) => {
+    for (const files of forbidden) {
+      const { broken } = await cruiseTree(scratchTree(t, { ...packages, ...files }));
+      assert.ok(
+        broken.some((found) => found.rule === rule),
+        `expected ${rule} in ${Object.keys(files).join(", ")}, found ${JSON.stringify(broken)}`,
+      );
+      assert.ok(broken.every((found) => found.remedy.length > 20));
+    }
+    const { modules, broken } = await cruiseTree(scratchTree(t, joinTrees(packages, ...allowed)));
+    assert.deepEqual(broken, []);
+    assert.ok(modules > 0);
   });
 }
 

@@ -1,15 +1,16 @@
-// Reads the import graph of a tree and names the rules (import-rules.ts) that it breaks.
+// Reads the import graph of a tree and names the rules (import-rules.ts, folder-circles.ts) that it breaks.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { cruise, type ICruiseResult } from "dependency-cruiser";
+import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
 import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
+import { findFolderCircles, folderCircleRule } from "./folder-circles.ts";
 import { importOptions, importRules } from "./import-rules.ts";
 
 export interface BrokenRule {
   readonly rule: string;
   readonly from: string;
   readonly to: string;
-  /** Remedy. */
+  /** What to do about it. */
   readonly remedy: string;
 }
 
@@ -39,5 +40,17 @@ export async function cruiseTree(root: string): Promise<{ modules: number; broke
     to: (cycle ?? via)?.map((step) => (typeof step === "string" ? step : step.name)).join(" → ") ?? to,
     remedy: remedies.get(rule.name) ?? "",
   }));
-  return { modules: ours.length, broken };
+  return { modules: ours.length, broken: [...broken, ...checkFolders(ours)] };
+}
+
+function checkFolders(modules: readonly IModule[]): BrokenRule[] {
+  const imports = modules.flatMap(({ source, dependencies }) =>
+    dependencies.map(({ resolved }) => ({ from: source, to: resolved })),
+  );
+  return findFolderCircles(imports).map((circle) => ({
+    rule: folderCircleRule.name,
+    from: circle[0]?.from ?? "",
+    to: circle.map(({ from, to }, index) => (index === 0 ? to : `${from} → ${to}`)).join(", "),
+    remedy: folderCircleRule.comment,
+  }));
 }
