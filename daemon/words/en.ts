@@ -56,7 +56,7 @@ import { signIn } from "../features/sign-in/words.en.ts";
 import { simulation } from "../features/terminals/words/simulation.en.ts";
 import { sources } from "../features/directories/words/sources.en.ts";
 import { system } from "../features/system/words/system.en.ts";
-import { terminal } from "../features/terminals/words/terminal.en.ts";
+import { terminal } from "../features/terminals/words/terminals.en.ts";
 import { toPrint } from "../features/jobs/words/to-print.en.ts";
 import { trust } from "../features/network/words/trust.en.ts";
 import { updates } from "../features/system/words/updates.en.ts";

@@ -57,7 +57,7 @@ import { signIn } from "../features/sign-in/words.fr.ts";
 import { simulation } from "../features/terminals/words/simulation.fr.ts";
 import { sources } from "../features/directories/words/sources.fr.ts";
 import { system } from "../features/system/words/system.fr.ts";
-import { terminal } from "../features/terminals/words/terminal.fr.ts";
+import { terminal } from "../features/terminals/words/terminals.fr.ts";
 import { toPrint } from "../features/jobs/words/to-print.fr.ts";
 import { trust } from "../features/network/words/trust.fr.ts";
 import { updates } from "../features/system/words/updates.fr.ts";

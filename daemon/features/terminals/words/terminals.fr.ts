@@ -1,5 +1,5 @@
 // Ce que dit un terminal : sur un écran de texte (screen.…) et sur deux lignes de seize cases (pad.…), où chaque ligne doit tenir.
-import type { terminal as source } from "./terminal.en.ts";
+import type { terminal as source } from "./terminals.en.ts";
 import type { Translation } from "../../../words/shape.ts";
 
 export const terminal: Translation<typeof source> = {

@@ -1,11 +1,11 @@
 // Commands `sign-in` and `second-factor`: services where people sign in, and two-step sign-in.
 import { readFile } from "node:fs/promises";
-import { defined } from "../../../domain/defined.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { firstLineOfInput } from "../../../cli/input.ts";
-import { table } from "../../../cli/table.ts";
-import { login } from "../../../cli/arguments.ts";
+import { defined } from "../../domain/defined.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { firstLineOfInput } from "../../cli/input.ts";
+import { table } from "../../cli/table.ts";
+import { login } from "../../cli/arguments.ts";
 
 export const signInCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli

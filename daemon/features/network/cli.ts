@@ -1,8 +1,8 @@
 // Command `certificate`: the certificate that browsers see, and the fingerprint to compare on the page that helps to trust it.
-import { formatDate } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { facts } from "../../../cli/table.ts";
+import { formatDate } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { facts } from "../../cli/table.ts";
 
 export const certificateCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
