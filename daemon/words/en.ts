@@ -1,14 +1,13 @@
 // English. The source of the keys: every other catalogue is typed by this one.
-import { about } from "../features/system/words/about.en.ts";
+import { words as system } from "../features/system/words.en.ts";
 import { accounts } from "../features/people/words/accounts.en.ts";
 import { acts } from "../features/jobs/words/acts.en.ts";
 import { adding } from "../features/printers/words/adding.en.ts";
 import { admin } from "./en/admin.ts";
 import { api } from "../features/integrations/words/api.en.ts";
-import { box } from "../features/system/words/box.en.ts";
 import { boxes } from "../features/cluster/words/boxes.en.ts";
 import { cashDesk } from "../features/tills/words/cash-desk.en.ts";
-import { certificate } from "../features/network/words/certificate.en.ts";
+import { words as network } from "../features/network/words.en.ts";
 import { cli } from "./en/cli.ts";
 import { clouds } from "../features/jobs/words/clouds.en.ts";
 import { cluster } from "../features/cluster/words/cluster.en.ts";
@@ -20,10 +19,9 @@ import { drivers } from "../features/printers/words/drivers.en.ts";
 import { events } from "./en/events.ts";
 import { help } from "./en/help.ts";
 import { find } from "./en/find.ts";
-import { firstRun } from "../features/system/words/first-run.en.ts";
-import { imports } from "../features/directories/words/imports.en.ts";
+import { words as directories } from "../features/directories/words.en.ts";
 import { integrations } from "../features/integrations/words/integrations.en.ts";
-import { kiosk } from "../features/terminals/words/kiosk.en.ts";
+import { words as terminals } from "../features/terminals/words.en.ts";
 import { labels } from "./en/labels.ts";
 import { debts } from "../features/credit/words/debts.en.ts";
 import { grants } from "../features/credit/words/grants.en.ts";
@@ -31,7 +29,6 @@ import { limits } from "../features/limits/words.en.ts";
 import { lists } from "./en/lists.ts";
 import { mail } from "../features/notifications/words/mail.en.ts";
 import { messages } from "../features/notifications/words/messages.en.ts";
-import { network } from "../features/network/words/network.en.ts";
 import { nightlyBackup } from "../features/backup/words/nightly-backup.en.ts";
 import { copiers } from "../features/copiers/words.en.ts";
 import { orders } from "../features/print-room/words.en.ts";
@@ -45,36 +42,26 @@ import { printOptions } from "../features/printers/words/print-options.en.ts";
 import { printServers } from "../features/print-servers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
 import { problems } from "./en/problems.ts";
-import { readers } from "../features/terminals/words/readers.en.ts";
 import { reasons } from "./en/reasons.ts";
 import { reports } from "../features/reports/words/reports.en.ts";
 import { restore } from "../features/backup/words/restore.en.ts";
 import { roles } from "../features/people/words/roles.en.ts";
-import { settingsPage } from "../features/system/words/settings-page.en.ts";
 import { scans } from "../features/scans/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
-import { simulation } from "../features/terminals/words/simulation.en.ts";
-import { sources } from "../features/directories/words/sources.en.ts";
-import { system } from "../features/system/words/system.en.ts";
-import { terminal } from "../features/terminals/words/terminals.en.ts";
 import { toPrint } from "../features/jobs/words/to-print.en.ts";
-import { trust } from "../features/network/words/trust.en.ts";
-import { updates } from "../features/system/words/updates.en.ts";
 import { units } from "../features/people/words/units.en.ts";
 import { visits } from "../features/people/words/visits.en.ts";
 
 export const en = {
-  ...about,
+  ...system,
   ...accounts,
   ...acts,
   ...adding,
   ...admin,
   ...api,
-  ...box,
   ...boxes,
   ...cashDesk,
-  ...certificate,
-  ...trust,
+  ...network,
   ...cli,
   ...clouds,
   ...cluster,
@@ -86,10 +73,9 @@ export const en = {
   ...events,
   ...help,
   ...find,
-  ...firstRun,
-  ...imports,
+  ...directories,
   ...integrations,
-  ...kiosk,
+  ...terminals,
   ...labels,
   ...debts,
   ...grants,
@@ -97,7 +83,6 @@ export const en = {
   ...lists,
   ...mail,
   ...messages,
-  ...network,
   ...nightlyBackup,
   ...overview,
   ...pages,
@@ -109,24 +94,17 @@ export const en = {
   ...printServers,
   ...privacy,
   ...problems,
-  ...readers,
   ...reasons,
   ...reports,
   ...restore,
   ...roles,
-  ...settingsPage,
   ...signIn,
-  ...simulation,
-  ...sources,
-  ...system,
-  ...terminal,
   ...toPrint,
   ...units,
   ...visits,
   ...orders,
   ...copiers,
   ...scans,
-  ...updates,
 } as const;
 
 export type Words = typeof en;

@@ -1,0 +1,5 @@
+// Tous les textes français des annuaires.
+import { imports } from "./words/imports.fr.ts";
+import { sources } from "./words/sources.fr.ts";
+
+export const words = { ...imports, ...sources };

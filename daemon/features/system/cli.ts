@@ -1,0 +1,5 @@
+// All commands of the system.
+export { doctorCommand } from "./cli/doctor.ts";
+export { statusCommand } from "./cli/status.ts";
+export { stickCommand } from "./cli/stick.ts";
+export { updateCommand } from "./cli/updates.ts";

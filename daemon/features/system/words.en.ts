@@ -1,0 +1,9 @@
+// All English texts of the system.
+import { about } from "./words/about.en.ts";
+import { box } from "./words/box.en.ts";
+import { firstRun } from "./words/first-run.en.ts";
+import { settingsPage } from "./words/settings-page.en.ts";
+import { system } from "./words/system.en.ts";
+import { updates } from "./words/updates.en.ts";
+
+export const words = { ...about, ...box, ...firstRun, ...settingsPage, ...system, ...updates };

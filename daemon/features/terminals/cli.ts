@@ -1,0 +1,5 @@
+// All commands of terminals.
+export { displayCommand } from "./cli/display.ts";
+export { readerCommands } from "./cli/readers.ts";
+export { simCommands } from "./cli/simulation.ts";
+export { terminalCommands } from "./cli/terminals.ts";

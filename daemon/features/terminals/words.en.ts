@@ -1,0 +1,7 @@
+// All English texts of terminals.
+import { kiosk } from "./words/kiosk.en.ts";
+import { readers } from "./words/readers.en.ts";
+import { simulation } from "./words/simulation.en.ts";
+import { terminal } from "./words/terminals.en.ts";
+
+export const words = { ...kiosk, ...readers, ...simulation, ...terminal };
