@@ -24,18 +24,22 @@ import { guestCommands } from "../features/people/cli/guests.ts";
 import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
 import { integrationCommands } from "../features/integrations/cli/integrations.ts";
 import { jobCommands } from "../features/jobs/cli/jobs.ts";
-import { grantCommands } from "../features/credit/cli/grants.ts";
-import { limitCommands } from "../features/limits/cli/limits.ts";
-import { ruleCommands } from "../features/limits/cli/rules.ts";
-import { ledgerCommands } from "../features/credit/cli/ledger.ts";
-import { moneyCommands } from "../features/credit/cli/top-ups.ts";
+import { quotaCommands, rightCommands, ruleCommands } from "../features/limits/cli.ts";
 import { copierCommands } from "../features/copiers/cli/copiers.ts";
 import { scanCommands } from "../features/scans/cli/scans.ts";
 import { nightlyBackupCommand } from "../features/backup/cli/nightly-backup.ts";
-import { orderCommands } from "../features/print-room/cli/orders.ts";
+import { orderCommands } from "../features/print-room/cli.ts";
 import { withParsing } from "./parsing.ts";
-import { debtCommands } from "../features/credit/cli/debts.ts";
-import { paymentCommands } from "../features/payments/cli/payments.ts";
+import {
+  debtCommands,
+  grantCommands,
+  ledgerCommands,
+  payOutCommands,
+  refundCommands,
+  moneyCommands,
+  transferCommand,
+} from "../features/credit/cli.ts";
+import { paymentCommands } from "../features/payments/cli.ts";
 import { privacyCommands } from "../features/privacy/cli/privacy.ts";
 import { priceCommands } from "../features/printers/cli/prices.ts";
 import { printerCommands } from "../features/printers/cli/printers.ts";
@@ -43,11 +47,11 @@ import { printServerCommands } from "../features/print-servers/cli/print-servers
 import { queueCommands } from "../features/printers/cli/queues.ts";
 import { reportCommand } from "../features/reports/cli/reports.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
-import { tillCommands } from "../features/tills/cli/tills.ts";
+import { tillCommands } from "../features/tills/cli.ts";
 import { UnknownCertificate } from "./secure-connection.ts";
 import { unitCommands } from "../features/people/cli/units.ts";
 import { userCommands } from "../features/people/cli/users.ts";
-import { voucherCommands } from "../features/vouchers/cli/vouchers.ts";
+import { voucherCommands } from "../features/vouchers/cli.ts";
 
 const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[] = [
   userCommands,
@@ -62,6 +66,9 @@ const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[]
   delegationCommands,
   moneyCommands,
   paymentCommands,
+  refundCommands,
+  payOutCommands,
+  transferCommand,
   debtCommands,
   orderCommands,
   tillCommands,
@@ -71,7 +78,8 @@ const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[]
   printServerCommands,
   priceCommands,
   grantCommands,
-  limitCommands,
+  quotaCommands,
+  rightCommands,
   ruleCommands,
   jobCommands,
   terminalCommands,

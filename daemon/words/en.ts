@@ -6,13 +6,12 @@ import { adding } from "../features/printers/words/adding.en.ts";
 import { admin } from "./en/admin.ts";
 import { api } from "../features/integrations/words/api.en.ts";
 import { boxes } from "../features/cluster/words/boxes.en.ts";
-import { cashDesk } from "../features/tills/words/cash-desk.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { cli } from "./en/cli.ts";
 import { clouds } from "../features/jobs/words/clouds.en.ts";
 import { cluster } from "../features/cluster/words/cluster.en.ts";
-import { cardSales } from "../features/tills/words/card-sales.en.ts";
-import { coins } from "../features/tills/words/coins.en.ts";
+import { vouchers } from "../features/vouchers/words.en.ts";
+import { words as tills } from "../features/tills/words.en.ts";
 import { discovery } from "../features/printers/words/discovery.en.ts";
 import { documents } from "../features/jobs/words/documents.en.ts";
 import { drivers } from "../features/printers/words/drivers.en.ts";
@@ -23,8 +22,7 @@ import { words as directories } from "../features/directories/words.en.ts";
 import { integrations } from "../features/integrations/words/integrations.en.ts";
 import { words as terminals } from "../features/terminals/words.en.ts";
 import { labels } from "./en/labels.ts";
-import { debts } from "../features/credit/words/debts.en.ts";
-import { grants } from "../features/credit/words/grants.en.ts";
+import { words as credit } from "../features/credit/words.en.ts";
 import { limits } from "../features/limits/words.en.ts";
 import { lists } from "./en/lists.ts";
 import { mail } from "../features/notifications/words/mail.en.ts";
@@ -60,13 +58,12 @@ export const en = {
   ...admin,
   ...api,
   ...boxes,
-  ...cashDesk,
   ...network,
   ...cli,
   ...clouds,
   ...cluster,
-  ...coins,
-  ...cardSales,
+  ...tills,
+  ...vouchers,
   ...discovery,
   ...documents,
   ...drivers,
@@ -77,8 +74,7 @@ export const en = {
   ...integrations,
   ...terminals,
   ...labels,
-  ...debts,
-  ...grants,
+  ...credit,
   ...limits,
   ...lists,
   ...mail,

@@ -7,13 +7,12 @@ import { adding } from "../features/printers/words/adding.fr.ts";
 import { admin } from "./fr/admin.ts";
 import { api } from "../features/integrations/words/api.fr.ts";
 import { boxes } from "../features/cluster/words/boxes.fr.ts";
-import { cashDesk } from "../features/tills/words/cash-desk.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { cli } from "./fr/cli.ts";
 import { clouds } from "../features/jobs/words/clouds.fr.ts";
 import { cluster } from "../features/cluster/words/cluster.fr.ts";
-import { cardSales } from "../features/tills/words/card-sales.fr.ts";
-import { coins } from "../features/tills/words/coins.fr.ts";
+import { vouchers } from "../features/vouchers/words.fr.ts";
+import { words as tills } from "../features/tills/words.fr.ts";
 import { discovery } from "../features/printers/words/discovery.fr.ts";
 import { documents } from "../features/jobs/words/documents.fr.ts";
 import { drivers } from "../features/printers/words/drivers.fr.ts";
@@ -24,8 +23,7 @@ import { words as directories } from "../features/directories/words.fr.ts";
 import { integrations } from "../features/integrations/words/integrations.fr.ts";
 import { words as terminals } from "../features/terminals/words.fr.ts";
 import { labels } from "./fr/labels.ts";
-import { debts } from "../features/credit/words/debts.fr.ts";
-import { grants } from "../features/credit/words/grants.fr.ts";
+import { words as credit } from "../features/credit/words.fr.ts";
 import { limits } from "../features/limits/words.fr.ts";
 import { lists } from "./fr/lists.ts";
 import { mail } from "../features/notifications/words/mail.fr.ts";
@@ -62,13 +60,12 @@ export const fr: Translation<Words> = {
   ...admin,
   ...api,
   ...boxes,
-  ...cashDesk,
   ...network,
   ...cli,
   ...clouds,
   ...cluster,
-  ...coins,
-  ...cardSales,
+  ...tills,
+  ...vouchers,
   ...discovery,
   ...documents,
   ...drivers,
@@ -79,8 +76,7 @@ export const fr: Translation<Words> = {
   ...integrations,
   ...terminals,
   ...labels,
-  ...debts,
-  ...grants,
+  ...credit,
   ...limits,
   ...lists,
   ...mail,

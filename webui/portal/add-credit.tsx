@@ -4,7 +4,7 @@ import { IconCircleCheck } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
-import type { MyPaymentView } from "../../daemon/features/payments/routes.ts";
+import type { MyPaymentView } from "../../daemon/features/payments/routes/payments.ts";
 import { ask } from "../shared/api.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { ProblemNotice } from "../shared/states.tsx";

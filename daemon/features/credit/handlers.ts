@@ -2,21 +2,25 @@
 import { bookMistakeHandlers } from "./handlers/book-mistakes.ts";
 import { debtHandlers } from "./handlers/debts.ts";
 import { entryHandlers } from "./handlers/entries.ts";
-import { givenBackHandlers } from "./handlers/given-back.ts";
+import { refundRequestHandlers } from "./handlers/refund-requests.ts";
 import { grantHandlers } from "./handlers/grants.ts";
 import { ledgerHandlers } from "./handlers/ledger.ts";
 import { receiptHandlers } from "./handlers/receipts.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { topUpHandlers } from "./handlers/top-ups.ts";
+import { payOutHandlers } from "./handlers/pay-outs.ts";
+import { transferHandlers } from "./handlers/transfers.ts";
 
 export const handlers: Handlers<typeof routes> = {
   ...bookMistakeHandlers,
   ...debtHandlers,
   ...entryHandlers,
-  ...givenBackHandlers,
+  ...refundRequestHandlers,
   ...grantHandlers,
   ...ledgerHandlers,
   ...receiptHandlers,
   ...topUpHandlers,
+  ...payOutHandlers,
+  ...transferHandlers,
 };

@@ -13,8 +13,7 @@ import {
   refundedPages,
 } from "../../domain/refund.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { JobMoney, jobRoutes } from "../jobs/routes/jobs.ts";
-import type { Call } from "../../http/handler.ts";
+import type { JobMoney } from "./routes/refunds.ts";
 import type { Core } from "../../core.ts";
 
 export interface JobCharge extends ChargeRows {
@@ -74,7 +73,15 @@ export function moneyOf(deps: Pick<Core, "books">, ending: JobRow | undefined): 
   };
 }
 
-type RefundBody = Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>["body"];
+/** What an operator wants to refund. Without an amount or pages it is the whole charge. */
+interface RefundBody {
+  readonly amount?: number;
+  readonly pages?: number;
+  readonly colorPages?: number;
+  /** One of several charges of the job; by default its first. */
+  readonly charge?: string;
+  readonly reason: string;
+}
 
 /** Finds the charge of an ended job that an operator wants to refund, and how much of it. undefined: there is none. */
 export function planRefund(deps: Core, id: JobId, body: RefundBody) {

@@ -2,19 +2,23 @@
 import { bookMistakeRoutes } from "./routes/book-mistakes.ts";
 import { debtRoutes } from "./routes/debts.ts";
 import { entryRoutes } from "./routes/entries.ts";
-import { givenBackRoutes } from "./routes/given-back.ts";
+import { refundRequestRoutes } from "./routes/refund-requests.ts";
 import { grantRoutes } from "./routes/grants.ts";
 import { ledgerRoutes } from "./routes/ledger.ts";
 import { receiptRoutes } from "./routes/receipts.ts";
 import { topUpRoutes } from "./routes/top-ups.ts";
+import { payOutRoutes } from "./routes/pay-outs.ts";
+import { transferRoutes } from "./routes/transfers.ts";
 
 export const routes = {
   ...bookMistakeRoutes,
   ...debtRoutes,
   ...entryRoutes,
-  ...givenBackRoutes,
+  ...refundRequestRoutes,
   ...grantRoutes,
   ...ledgerRoutes,
   ...receiptRoutes,
   ...topUpRoutes,
+  ...payOutRoutes,
+  ...transferRoutes,
 };

@@ -1,11 +1,15 @@
 // All handlers of limits.
 import { budgetHandlers } from "./handlers/budgets.ts";
-import { limitHandlers } from "./handlers/limits.ts";
+import { quotaHandlers } from "./handlers/quotas.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { LimitsContext } from "./service.ts";
+import { rightHandlers } from "./handlers/rights.ts";
+import { ruleHandlers } from "./handlers/rules.ts";
 
 export const handlers: Handlers<typeof routes, LimitsContext> = {
   ...budgetHandlers,
-  ...limitHandlers,
+  ...quotaHandlers,
+  ...rightHandlers,
+  ...ruleHandlers,
 };

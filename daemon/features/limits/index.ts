@@ -7,6 +7,6 @@ export { handlers } from "./handlers.ts";
 export type { LimitsService } from "./service.ts";
 
 export function start(core: StartupCore, service: LimitsService): LimitsService {
-  core.shutdown.add("mails of rules", mailRules({ ...core, ...service }));
+  core.shutdown.add("mails of rules", mailRules(core));
   return service;
 }

@@ -1,8 +1,12 @@
 // All routes of limits.
 import { budgetRoutes } from "./routes/budgets.ts";
-import { limitRoutes } from "./routes/limits.ts";
+import { quotaRoutes } from "./routes/quotas.ts";
+import { rightRoutes } from "./routes/rights.ts";
+import { ruleRoutes } from "./routes/rules.ts";
 
 export const routes = {
   ...budgetRoutes,
-  ...limitRoutes,
+  ...quotaRoutes,
+  ...rightRoutes,
+  ...ruleRoutes,
 };

@@ -1,4 +1,5 @@
 // Mails of print rules: the address in a rule is told of each print that the rule matches. The box that prints it sends them, once.
+import type { Core } from "../../core.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Rule } from "../../domain/rule.ts";
@@ -6,13 +7,12 @@ import type { Mail } from "../../runtime/mail/smtp.ts";
 import { formatMoney } from "../../words/format.ts";
 import { languageOf, say } from "../../words/index.ts";
 import { printerName } from "../../http/printer-titles.ts";
-import type { LimitsContext } from "./service.ts";
 
 /** Releases whose mails were sent, so that a later change of their job sends none again. */
 const mostRemembered = 1_000;
 
 /** The answer ends it. */
-export function mailRules(deps: LimitsContext): () => void {
+export function mailRules(deps: Core): () => void {
   const { accounting, box, mailer, log } = deps;
   const told = new Set<string>();
   return accounting.follow((fact) => {
@@ -34,7 +34,7 @@ export function mailRules(deps: LimitsContext): () => void {
   });
 }
 
-function mailsFor(deps: LimitsContext, job: Job, { quote, printer }: Reservation): Mail[] {
+function mailsFor(deps: Core, job: Job, { quote, printer }: Reservation): Mail[] {
   const { accounting, currency } = deps;
   const applied = new Set(quote.ruled?.rules);
   const rules = accounting.ask({ name: "rules" })?.rules.filter(({ id }) => applied.has(id)) ?? [];

@@ -3,7 +3,7 @@ import type { Cluster } from "../../boxes/boxes-service.ts";
 import type { Core } from "../../core.ts";
 
 export interface LimitsService {
-  readonly cluster: Cluster;
+  readonly cluster: Pick<Cluster, "view">;
 }
 
 export type LimitsContext = Core & LimitsService;

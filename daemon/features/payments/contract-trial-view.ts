@@ -6,7 +6,7 @@ import type { TrialRequest } from "./contract-trial.ts";
 import type { TrialNote } from "./provider.ts";
 import { providerNamed } from "./registry.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { ContractTrialView } from "./routes.ts";
+import type { ContractTrialView } from "./routes/contracts.ts";
 import { publicOrigin } from "../network/public-origin.ts";
 import type { PaymentsContext } from "./service.ts";
 

@@ -8,7 +8,7 @@ import type { Engine } from "../../boxes/engine.ts";
 
 export { handlers } from "./handlers.ts";
 export type { PaymentsService } from "./service.ts";
-export { addPayments, bringsPayment } from "./handlers/payments.ts";
+export { addPayments, bringsPayment } from "./provider-endpoints.ts";
 
 interface PaymentsNeeds extends Pick<PaymentsService, "certificates" | "addresses"> {
   readonly ledger: OpenLedger;

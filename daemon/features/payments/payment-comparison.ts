@@ -1,10 +1,16 @@
 // Collects the payments that a provider's statement is compared with. They come from the ledger, so the statement can be of any age.
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { money } from "../../domain/money.ts";
+import { rowSentences } from "../../http/refused-rows.ts";
+import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
+import type { Language } from "../../words/index.ts";
+import { readStatement } from "./statement-file.ts";
+import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
 import { noContract } from "../../domain/booked-payment.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
 import type { Payment } from "../../domain/payment.ts";
 import { compareStatement, type StatementLine } from "./statement.ts";
-import type { PaymentDifferenceView } from "./routes.ts";
 import type { PaymentsContext } from "./service.ts";
 
 /** Questions of one comparison: the others are asked for in their turn. */
@@ -17,7 +23,7 @@ const longestDayMs = 25 * 60 * 60_000;
 const isCredited = ({ state, mode }: Payment): boolean => state === "paid" && mode === "live";
 
 /** Lists the differences between the lines of a statement and the payments of its contract. */
-export async function compareWithPayments(
+async function compareWithPayments(
   deps: PaymentsContext,
   contract: ContractName,
   lines: readonly StatementLine[],
@@ -76,4 +82,32 @@ async function creditedOnSameDays(
     }
   }
   return [...found.values()];
+}
+
+/** Reads a provider's statement from a file, and compares it with the payments of the contract. */
+export async function compareStatementFile(
+  deps: PaymentsContext,
+  contract: ContractName,
+  document: AsyncIterable<Uint8Array>,
+  language: Language,
+): Promise<StatementComparison | Refusal> {
+  const { accounting, clock, currency, payments } = deps;
+  if (!accounting.ask({ name: "payment-contract", contract }))
+    return refuse("no-such-thing", { kind: "contract", name: contract });
+  const rows = await readSheetApart(document, clock);
+  if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+  const file = readStatement(rows, {
+    currency,
+    amountHere: (id) => payments.records.find(id as PaymentId)?.amount,
+  });
+  if (!file) return refuse("bad-input", { field: "file", detail: "no-statement" });
+  const { lines, refused, others, inCents } = file;
+  return {
+    lines: lines.length,
+    total: money(lines.reduce((sum, { amount = 0, refunded = 0 }) => sum + amount - refunded, 0)),
+    differences: await compareWithPayments(deps, contract, lines),
+    refused: rowSentences(language, "import.statement", refused),
+    others,
+    inCents,
+  };
 }

@@ -1,14 +1,14 @@
 // Orders of the print room.
 import { defined } from "../../domain/defined.ts";
 import type { OrderId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
-import { estimateOf, isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
+import { isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import type { MyOrderView, OrderView, routes } from "./routes.ts";
+import type { MyOrderView, routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { liveJob, unknownJob } from "../jobs/job-refs.ts";
 import type { Core } from "../../core.ts";
+import { myView, orderView, roomView } from "./views.ts";
 
 export const handlers: Handlers<typeof routes> = {
   "GET /api/v1/print-room": ({ accounting }) => roomView(accounting.ask({ name: "print-room" })),
@@ -70,21 +70,6 @@ export const handlers: Handlers<typeof routes> = {
   },
 };
 
-const roomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
-  open,
-  version,
-  papers: [...papers],
-  bindings: [...bindings],
-});
-
-const myView = ({
-  user: _user,
-  attribution: _attribution,
-  pages: _pages,
-  quotas: _quotas,
-  ...order
-}: PrintRoomOrder): MyOrderView => order;
-
 /** Orders of people whom the operator may not see do not exist. */
 async function withOrder(
   deps: Core,
@@ -96,23 +81,4 @@ async function withOrder(
     return refuse("no-such-thing", { kind: "order", name: id });
   const after = await act(order);
   return isRefusal(after) ? after : myView(after);
-}
-
-function orderView({ accounting }: Core, order: PrintRoomOrder): OrderView | undefined {
-  const user = accounting.ask({ name: "user", id: order.user });
-  if (!user) return undefined;
-  const job = isOpenOrder(order) ? accounting.ask({ name: "job", id: order.job }) : undefined;
-  const quote = job && accounting.ask({ name: "quote", job: job.id });
-  const known = quote && !isRefusal(quote) ? quote : undefined;
-  const able = (job && isHeld(job) && accounting.ask({ name: "queue", queue: job.queue })?.printers) || [];
-  const room = accounting.ask({ name: "print-room" }) ?? noPrintRoom;
-  return {
-    ...myView(order),
-    login: user.login,
-    name: user.name,
-    ...(known ? { estimate: estimateOf(known, order, room), impressions: known.impressions } : {}),
-    printers: able.filter(
-      (printer) => !isRefusal(accounting.ask({ name: "quote", job: order.job, printer })),
-    ),
-  };
 }

@@ -2,7 +2,7 @@
 import { defined } from "../../domain/defined.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
-import { mistakeFindings } from "../credit/handlers/book-mistakes.ts";
+import { mistakeFindings } from "../credit/mistake-findings.ts";
 import type { FindingView } from "./routes/status.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
 import type { BoxStatus } from "./status.ts";

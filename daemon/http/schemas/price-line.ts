@@ -28,3 +28,5 @@ export const priceLine = z
   })
   .meta({ id: "PriceLine" });
 export type PriceLineView = z.output<typeof priceLine>;
+
+export const explained = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };

@@ -3,7 +3,7 @@ import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import type { LeaverView } from "../../../daemon/features/credit/routes/given-back.ts";
+import type { LeaverView } from "../../../daemon/features/credit/routes/pay-outs.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Needs, ProblemNotice } from "../../shared/states.tsx";

@@ -3,7 +3,7 @@ import { Anchor, Button, Group, NumberInput, Stack, Switch, Text } from "@mantin
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { RefundRequestView } from "../../../daemon/features/credit/routes/given-back.ts";
+import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { withProof } from "../../shared/proof.ts";

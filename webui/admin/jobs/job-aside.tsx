@@ -3,7 +3,8 @@ import { Accordion, Anchor, Button, Divider, Group, Skeleton, Stack, Text } from
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { JobMoney, JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

@@ -1,7 +1,8 @@
 // Refunds a job, whole or in part, in money and in pages: once, with a reason that is written in the ledger. Its VAT goes back with it.
 import { Button, Divider, NumberInput, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { JobMoney, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

@@ -13,7 +13,7 @@ import {
 } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/limits.ts";
+import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

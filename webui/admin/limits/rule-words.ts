@@ -1,5 +1,5 @@
 // Sentence of a print rule: "Students, more than 10 pages: print on both sides."
-import type { RulesView } from "../../../daemon/features/limits/routes/limits.ts";
+import type { RulesView } from "../../../daemon/features/limits/routes/rules.ts";
 import type { Words } from "../../shared/words.tsx";
 
 export type Rule = RulesView["rules"][number];

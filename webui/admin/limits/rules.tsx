@@ -3,7 +3,7 @@ import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Switch, Text 
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { RulesView } from "../../../daemon/features/limits/routes/limits.ts";
+import type { RulesView } from "../../../daemon/features/limits/routes/rules.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -3,7 +3,10 @@ import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextI
 import { IconAddressBook } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { PaymentContractView, PaymentProviderView } from "../../../daemon/features/payments/routes.ts";
+import type {
+  PaymentContractView,
+  PaymentProviderView,
+} from "../../../daemon/features/payments/routes/contracts.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

@@ -4,7 +4,10 @@ import { IconPlus } from "@tabler/icons-react";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type { PaymentContractView, PaymentProviderView } from "../../../daemon/features/payments/routes.ts";
+import type {
+  PaymentContractView,
+  PaymentProviderView,
+} from "../../../daemon/features/payments/routes/contracts.ts";
 import { ask } from "../../shared/api.ts";
 import { State } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";

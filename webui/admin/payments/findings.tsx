@@ -3,7 +3,7 @@ import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } 
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { PaymentFindingView } from "../../../daemon/features/payments/routes.ts";
+import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

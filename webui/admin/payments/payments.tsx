@@ -3,7 +3,7 @@ import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { PaymentView } from "../../../daemon/features/payments/routes.ts";
+import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { State, ProblemNotice } from "../../shared/states.tsx";

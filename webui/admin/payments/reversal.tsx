@@ -1,7 +1,7 @@
 // Takes back credit of a payment that the bank canceled, where the provider cannot be asked for it any more.
 import { Button, Divider, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { PaymentView } from "../../../daemon/features/payments/routes.ts";
+import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

@@ -2,7 +2,10 @@
 import { Alert, FileButton, Button, Group, List, Text } from "@mantine/core";
 import { IconFileSpreadsheet } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { PaymentDifferenceView, StatementComparison } from "../../../daemon/features/payments/routes.ts";
+import type {
+  PaymentDifferenceView,
+  StatementComparison,
+} from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { address, ask } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";

@@ -1,6 +1,6 @@
 // Outcome of a contract's trial: what is wrong, what was checked, and what stays unproven.
 import { List, Stack, Text } from "@mantine/core";
-import type { ContractTrialView } from "../../../daemon/features/payments/routes.ts";
+import type { ContractTrialView } from "../../../daemon/features/payments/routes/contracts.ts";
 import { State } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 

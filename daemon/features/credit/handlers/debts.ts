@@ -1,11 +1,8 @@
 // Debts of guests and of people who left.
+import { bookForEach } from "../bulk-booking.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { CommandId } from "../../../domain/ids.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { sentence } from "../../../words/refusals.ts";
 import type { DebtorView, debtRoutes } from "../routes/debts.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { noSuchUser } from "../../../http/find-user.ts";
 import { sumOf } from "../../../http/approvals/act-size.ts";
 
 /** People on one list; the smaller debts follow as the larger ones are settled. */
@@ -41,25 +38,10 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     }),
     amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
     handle: async (deps, { body: { people, how, reason }, by, id, language }) => {
-      const failed: { name: string; sentence: string }[] = [];
-      const settled: number[] = [];
-      for (const { id: user, amount } of people) {
-        const name = deps.accounting.ask({ name: "user", id: user })?.name;
-        const command = {
-          name: "settle-debt",
-          by,
-          id: `${id}.${user}` as CommandId,
-          user,
-          amount,
-          how,
-          reason,
-        } as const;
-        const outcome = name === undefined ? noSuchUser(user) : await deps.accounting.propose(command);
-        if (isRefusal(outcome))
-          failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
-        else settled.push(amount);
-      }
-      return { settled: settled.length, amount: settled.reduce((sum, amount) => sum + amount, 0), failed };
+      const { count, ...result } = await bookForEach(deps, { id, people, language }, (booking) =>
+        deps.accounting.propose({ name: "settle-debt", by, ...booking, how, reason }),
+      );
+      return { settled: count, ...result };
     },
   },
 };

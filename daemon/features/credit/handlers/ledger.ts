@@ -1,13 +1,9 @@
 // The ledger: dumped, verified, one user's statement.
-import { defined } from "../../../domain/defined.ts";
-import { type AccountId, type BoxId, type JobId, type RowId, userAccount } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/ledger.ts";
-import type { Language } from "../../../words/index.ts";
-import type { StatementRow, ledgerRoutes } from "../routes/ledger.ts";
-import { reasonOf } from "../credit-parts.ts";
+import { type RowId, userAccount } from "../../../domain/ids.ts";
+import type { ledgerRoutes } from "../routes/ledger.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { withFormer } from "../../../http/find-user.ts";
-import type { Core } from "../../../core.ts";
+import { actorName, ofJob, statementRows } from "../statement.ts";
 
 export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
   "GET /api/v1/ledger/rows": ({ books }) => books.dump(),
@@ -39,43 +35,3 @@ export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
       return { login: user.login, rows: named, ...(rows.length > limit && last ? { next: last.id } : {}) };
     }),
 };
-
-/** Movements of one account, from whole rows. */
-export const statementRows = (
-  language: Language,
-  rows: readonly MoneyRow[],
-  account: AccountId,
-): StatementRow[] =>
-  rows.flatMap((row) =>
-    row.legs
-      .filter((leg) => leg.account === account && leg.currency === "money")
-      .map((leg) => ({
-        id: row.id,
-        at: row.at,
-        // A payment that was taken back.
-        kind: row.kind === "top-up" && leg.amount < 0 ? "adjustment" : row.kind,
-        amount: leg.amount,
-        balance: leg.balance ?? 0,
-        n: leg.n ?? 0,
-        by: row.by.name,
-        ...defined({ reason: reasonOf(language, row), means: row.means, job: row.job }),
-      })),
-  );
-
-/** Name of an actor as people read it: a box has one beside its id. */
-export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>
-  accounting.ask({ name: "box", id: by as BoxId })?.name ?? by;
-
-/** A charge, and what was given back of it, are known by what was printed; what never came out went back with the charge alone. */
-export function ofJob(
-  deps: Core,
-  { job: id, kind }: { readonly job?: string; readonly kind: string },
-): Pick<StatementRow, "title" | "printer" | "refunded"> {
-  const job = id === undefined ? undefined : deps.books.endedJob(id as JobId);
-  if (!job) return {};
-  return {
-    title: job.title,
-    ...defined({ printer: job.printer }),
-    ...(job.refunded === undefined || kind !== "charge" ? {} : { refunded: job.refunded }),
-  };
-}

@@ -1,7 +1,7 @@
 // Receipts, and the VAT of a month.
 import { z } from "zod";
 import type { RowId } from "../../../domain/ids.ts";
-import { explained } from "../../jobs/routes/my-history.ts";
+import { explained } from "../../../http/schemas/price-line.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 

@@ -8,7 +8,7 @@ import { dateOf } from "../../../runtime/clock.ts";
 import type { MyEndedJobView, myHistoryRoutes } from "../routes/my-history.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { endedView } from "../job-view.ts";
-import { ofJob, statementRows } from "../../credit/handlers/ledger.ts";
+import { ofJob, statementRows } from "../../credit/statement.ts";
 import { chargesOfJob } from "../../credit/refunds.ts";
 import type { JobsContext } from "../service.ts";
 

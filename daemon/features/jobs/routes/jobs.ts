@@ -6,7 +6,6 @@ import { maxEffectLength } from "../../../domain/rule-effect.ts";
 import { savedBys, savingCauses } from "../../../domain/saving.ts";
 import { jobFieldValues } from "./job-fields.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { priceLine } from "../../../http/schemas/price-line.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
 import {
   done,
@@ -22,6 +21,7 @@ import {
   undoSeconds,
   yes,
 } from "../../../http/schemas/shapes.ts";
+import { jobMoney } from "../../credit/routes/refunds.ts";
 
 export type { SavedBy } from "../../../domain/saving.ts";
 
@@ -122,22 +122,6 @@ export type JobPlace = z.output<typeof jobPlace>;
 
 /** `effect` of the place that was shown, or `none`. A release is refused where the rules do something else by now. */
 export const shownEffect = z.string().max(maxEffectLength).exactOptional();
-
-const jobMoney = z.object({
-  /** Lines of the charge. */
-  lines: z.array(priceLine).exactOptional(),
-  /** Refunded part of the charge. */
-  givenBack: moneyOut.exactOptional(),
-  /** Amount that its owner paid and can still get back. */
-  refundable: moneyOut.exactOptional(),
-  /** Pages that were refunded. */
-  pagesGivenBack: z.int().exactOptional(),
-  /** Pages of the charge that can still be refunded, also where they cost nothing. `colorPrice`: part of the amount for those in colour. */
-  refundablePages: z
-    .object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut })
-    .exactOptional(),
-});
-export type JobMoney = z.output<typeof jobMoney>;
 
 const fact = z.string().trim().max(longestText).exactOptional();
 const whole = z.coerce.number().int().min(0);

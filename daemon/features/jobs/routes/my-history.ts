@@ -3,11 +3,9 @@ import { z } from "zod";
 import type { JobId, RowId } from "../../../domain/ids.ts";
 import { statementRow } from "../../credit/routes/ledger.ts";
 import { jobView } from "./jobs.ts";
-import { priceLine } from "../../../http/schemas/price-line.ts";
+import { explained, priceLine } from "../../../http/schemas/price-line.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, text, time, yes } from "../../../http/schemas/shapes.ts";
-
-export const explained = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };
 
 /** `receipt`: the id of the charge, where there is one. `refundablePages`: pages for which a refund can be asked. */
 const myEndedJob = jobView

@@ -1,5 +1,5 @@
 // Commands `rule`: conditions and actions as people type them, such as `pages>50 group=students` and `two-sided`.
-import type { RulesView } from "../routes/limits.ts";
+import type { RulesView } from "../routes/rules.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { amountOf } from "../../../cli/amounts.ts";

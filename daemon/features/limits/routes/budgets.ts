@@ -1,6 +1,6 @@
 // Budgets of departments and activities, as they are used up.
 import { z } from "zod";
-import { quotaLine } from "./limits.ts";
+import { quotaLine } from "./quotas.ts";
 import { defineRoutes } from "../../../http/route.ts";
 
 export const budgetRoutes = defineRoutes({

@@ -1,18 +1,13 @@
 // Findings about payments on the web: their list, and their settlement by an administrator.
+import type { paymentFindingRoutes } from "../routes/payment-findings.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { PaymentFinding } from "../../../domain/payment-finding.ts";
-import type { PaymentFindingView, routes } from "../routes.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { noSuchUser } from "../../../http/find-user.ts";
 import type { PaymentsContext } from "../service.ts";
 import { creditOf } from "../../../http/approvals/act-size.ts";
+import { findingView } from "../views.ts";
 
-type FindingRoutes = Pick<
-  typeof routes,
-  "GET /api/v1/payment-findings" | "POST /api/v1/payment-findings/{finding}/settlement"
->;
-
-export const paymentFindingHandlers: Handlers<FindingRoutes, PaymentsContext> = {
+export const paymentFindingHandlers: Handlers<typeof paymentFindingRoutes, PaymentsContext> = {
   "GET /api/v1/payment-findings": (deps, { query: { limit } }) => {
     const findings = deps.accounting.ask({ name: "payment-findings" });
     return {
@@ -47,17 +42,3 @@ export const paymentFindingHandlers: Handlers<FindingRoutes, PaymentsContext> = 
     },
   },
 };
-
-function findingView(
-  { accounting, payments }: PaymentsContext,
-  { user, ...finding }: PaymentFinding,
-): PaymentFindingView {
-  const login = user && accounting.ask({ name: "user", id: user })?.login;
-  const payment = payments.records.find(finding.payment, user);
-  const isCredited = payment?.state === "paid" && payment.mode === "live";
-  return {
-    ...finding,
-    ...(login ? { login } : {}),
-    creditable: finding.kind === "reinstated" ? Boolean(login) : !isCredited,
-  };
-}

@@ -27,7 +27,7 @@ import type { reportRoutes, ReportView } from "../routes/reports.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";
 import { deviceReport, type DeviceReportQuery } from "../device-reports.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { ofJob, statementRows } from "../../credit/handlers/ledger.ts";
+import { ofJob, statementRows } from "../../credit/statement.ts";
 import { siteName } from "../site-name.ts";
 import { withFormer } from "../../../http/find-user.ts";
 import type { ReportsContext } from "../service.ts";

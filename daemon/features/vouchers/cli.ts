@@ -1,13 +1,13 @@
 // Commands `voucher`: cards that add credit once.
-import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money.ts";
-import { dateOrders } from "../../../runtime/sheets/cells.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { documentIn, leftOutLines } from "../../../cli/list-files.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
-import { untilOf } from "../../../cli/until.ts";
+import { defined } from "../../domain/defined.ts";
+import { money } from "../../domain/money.ts";
+import { dateOrders } from "../../runtime/sheets/cells.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
+import { documentIn, leftOutLines } from "../../cli/list-files.ts";
+import { amountOf } from "../../cli/amounts.ts";
+import { table } from "../../cli/table.ts";
+import { untilOf } from "../../cli/until.ts";
 
 export const voucherCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["voucher", "vouchers"], say(language, "cli.help.voucher"), (voucher) =>

@@ -1,14 +1,14 @@
 // Commands `till`: the cash desk.
 import type { Argv } from "yargs";
-import type { TillLineView, TillView } from "../routes.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { TillName } from "../../../domain/ids.ts";
-import { type Money, money } from "../../../domain/money.ts";
-import { payForms } from "../../../domain/till.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import type { TillLineView, TillView } from "./routes.ts";
+import { defined } from "../../domain/defined.ts";
+import type { TillName } from "../../domain/ids.ts";
+import { type Money, money } from "../../domain/money.ts";
+import { payForms } from "../../domain/till.ts";
+import { type Language, say } from "../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../cli/context.ts";
+import { amountOf } from "../../cli/amounts.ts";
+import { table } from "../../cli/table.ts";
 
 export const tillCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["till", "tills"], say(language, "cli.help.till"), (till) =>

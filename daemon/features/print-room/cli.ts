@@ -1,10 +1,10 @@
 // Command `order`: quotes, prints and hands over the orders of the print room.
-import { defined } from "../../../domain/defined.ts";
-import type { OrderState } from "../../../domain/order.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import { defined } from "../../domain/defined.ts";
+import type { OrderState } from "../../domain/order.ts";
+import { type Language, say } from "../../words/index.ts";
+import { type Cli, type Context, type RunCommand, Usage } from "../../cli/context.ts";
+import { amountOf } from "../../cli/amounts.ts";
+import { table } from "../../cli/table.ts";
 
 export const orderCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("order", say(language, "cli.help.order"), (order) =>

@@ -1,0 +1,44 @@
+// Presents and corrects rows of the ledger that were written wrongly.
+import { type BookMistake, correctionFor, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { defined } from "../../domain/defined.ts";
+import type { MistakeView } from "./routes/book-mistakes.ts";
+import type { Core } from "../../core.ts";
+
+export function mistakeView({ books }: Core, mistake: BookMistake): MistakeView {
+  const { seq: number, vat, ...rest } = mistake;
+  const login = books.entry(mistake.row)?.row.login || undefined;
+  return {
+    ...rest,
+    number,
+    ...defined({ login, vat: vat && [...vat] }),
+    correctable: correctionFor(mistake) !== undefined,
+  };
+}
+
+export const sumVat = (mistakes: readonly BookMistake[]): number =>
+  mistakes.reduce((sum, { vat = [] }) => vat.reduce((total, { amount }) => total + amount, sum), 0);
+
+/** Corrects the mistakes of one row, or of all rows, in as many commands as that takes. */
+export async function correctMistakes(
+  { books, accounting }: Core,
+  row: string | undefined,
+  by: Actor,
+): Promise<{ corrected: number } | Refusal> {
+  const chosen = (await books.mistakes()).filter((mistake) => row === undefined || mistake.row === row);
+  if (row !== undefined && !books.entry(row as BookMistake["row"]))
+    return refuse("no-such-thing", { kind: "receipt", name: row });
+  const all = chosen.flatMap((mistake) => correctionFor(mistake) ?? []);
+  let corrected = 0;
+  for (let first = 0; first < all.length; first += maxCorrectionsAtOnce) {
+    const outcome = await accounting.propose({
+      name: "correct-books",
+      by,
+      corrections: all.slice(first, first + maxCorrectionsAtOnce),
+    });
+    if (isRefusal(outcome)) return outcome;
+    corrected += outcome.corrected;
+  }
+  return { corrected };
+}

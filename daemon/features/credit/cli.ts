@@ -1,0 +1,8 @@
+// All commands of credit.
+export { debtCommands } from "./cli/debts.ts";
+export { grantCommands } from "./cli/grants.ts";
+export { ledgerCommands } from "./cli/ledger.ts";
+export { payOutCommands } from "./cli/pay-outs.ts";
+export { refundCommands } from "./cli/refund-requests.ts";
+export { moneyCommands } from "./cli/top-ups.ts";
+export { transferCommand } from "./cli/transfers.ts";

@@ -1,0 +1,27 @@
+// Transfers: credit that users give to each other.
+import type { Handlers } from "../../../http/handler.ts";
+import { noSuchUser } from "../../../http/find-user.ts";
+import type { transferRoutes } from "../routes/transfers.ts";
+
+export const transferHandlers: Handlers<typeof transferRoutes> = {
+  "POST /api/v1/me/transfers": async ({ accounting }, { me, body, by, id }) => {
+    // Only the exact login: no user's name is looked up here.
+    const to = accounting.ask({ name: "user-by-login", login: body.to });
+    if (!to) return noSuchUser(body.to);
+    const reason = `${me.login} → ${to.login}`;
+    return accounting.propose({
+      name: "transfer",
+      by,
+      id,
+      user: me.id,
+      to: to.id,
+      amount: body.amount,
+      reason,
+    });
+  },
+
+  "GET /api/v1/transfers": ({ accounting }) => ({ open: accounting.ask({ name: "transfers" }) }),
+
+  "PUT /api/v1/transfers": ({ accounting }, { body: { open }, by }) =>
+    accounting.propose({ name: "set-transfers", by, open }),
+};

@@ -1,0 +1,59 @@
+// Pay-outs: the credit that people who left get back.
+import { z } from "zod";
+import type { UserId } from "../../../domain/ids.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, moneyOut, text } from "../../../http/schemas/shapes.ts";
+
+const leaverView = z
+  .object({
+    id: z.string(),
+    login: z.string(),
+    name: z.string(),
+    department: z.string().exactOptional(),
+    amount: moneyOut,
+  })
+  .meta({ id: "Leaver" });
+export type LeaverView = z.output<typeof leaverView>;
+
+/** Enough for a page of the list. */
+const mostPaid = 200;
+
+export const payOutRoutes = defineRoutes({
+  "GET /api/v1/pay-outs": {
+    summary: {
+      en: "People who left, and the credit that they get back",
+      fr: "Les personnes parties, et le crédit à leur rendre",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ people: z.array(leaverView), total: moneyOut }),
+  },
+  "POST /api/v1/pay-outs": {
+    summary: {
+      en: "Record that people who left got their credit back, with the reference of the payment",
+      fr: "Noter que des personnes parties ont été remboursées, avec la référence du paiement",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "never",
+    repeat: "by-key",
+    body: z.strictObject({
+      people: z
+        .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))
+        .min(1)
+        .max(mostPaid),
+      reference: text,
+    }),
+    answer: z.object({
+      paid: z.int(),
+      amount: moneyOut,
+      failed: z.array(z.object({ name: z.string(), sentence: z.string() })),
+    }),
+  },
+});

@@ -1,0 +1,20 @@
+// What a job cost, what was refunded of it, and what still can be.
+import { z } from "zod";
+import { priceLine } from "../../../http/schemas/price-line.ts";
+import { moneyOut } from "../../../http/schemas/shapes.ts";
+
+export const jobMoney = z.object({
+  /** Lines of the charge. */
+  lines: z.array(priceLine).exactOptional(),
+  /** Refunded part of the charge. */
+  givenBack: moneyOut.exactOptional(),
+  /** Amount that its owner paid and can still get back. */
+  refundable: moneyOut.exactOptional(),
+  /** Pages that were refunded. */
+  pagesGivenBack: z.int().exactOptional(),
+  /** Pages of the charge that can still be refunded, also where they cost nothing. `colorPrice`: part of the amount for those in colour. */
+  refundablePages: z
+    .object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut })
+    .exactOptional(),
+});
+export type JobMoney = z.output<typeof jobMoney>;

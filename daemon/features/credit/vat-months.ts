@@ -1,0 +1,39 @@
+// Sums the VAT of a year by month and rate.
+import { beginningOf } from "../../runtime/days.ts";
+import type { VatMonthView } from "./routes/receipts.ts";
+import type { MoneyRow } from "../../domain/ledger.ts";
+import { addVat, listVat, type VatTotal } from "../../domain/vat.ts";
+import type { Core } from "../../core.ts";
+
+const twoDigits = (n: number): string => String(n).padStart(2, "0");
+
+/** A correcting entry counts in the month of the row that it names. */
+function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Core["books"]): void {
+  for (const vat of listVat(row)) addVat(totals, vat);
+  if (row.means !== undefined || row.till !== undefined || row.kind === "top-up")
+    for (const vat of books.correctedVat(row.id)) addVat(totals, vat, row.means === "online");
+}
+
+/** Reads the year's rows, yielding to the event loop in between. Months without VAT are left out. */
+export async function sumVatByMonth(
+  { books, clock, zone }: Core,
+  year: number,
+  signal: AbortSignal,
+): Promise<VatMonthView[]> {
+  const begins = Array.from({ length: 13 }, (_, i) =>
+    beginningOf(`${year + Math.floor(i / 12)}-${twoDigits((i % 12) + 1)}-01`, zone),
+  );
+  const months = Array.from({ length: 12 }, () => new Map<number, VatTotal>());
+  for (const entry of books.entries({ from: begins[0] ?? 0, to: begins[12] ?? 0 })) {
+    if (signal.aborted) break;
+    if (entry === undefined) await clock.sleep(0);
+    else
+      addRow(months[begins.findLastIndex((begin) => begin <= entry.row.at)] ?? new Map(), entry.row, books);
+  }
+  return months.flatMap((totals, i): VatMonthView[] =>
+    [...totals.values()]
+      .filter(({ receipts, net }) => receipts > 0 || net !== 0)
+      .sort((a, b) => a.permille - b.permille)
+      .map((total) => ({ month: `${year}-${twoDigits(i + 1)}`, ...total })),
+  );
+}

@@ -1,0 +1,24 @@
+// Crédit rendu aux personnes parties.
+import type { payOuts as english } from "./pay-outs.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const payOuts: Translation<typeof english> = {
+  "money.pay-out": "crédit remboursé",
+  "menu.leavers": "Départs",
+  "admin.page.pay-outs": "Crédit des personnes parties",
+  "payouts.hint": "Remboursez-les, puis notez la référence ici.",
+  "payouts.none": "Aucun crédit à rembourser.",
+  "payouts.none.hint": "Les personnes parties avec du crédit apparaîtront ici.",
+  "payouts.reference": "Référence du paiement",
+  "payouts.act": "Noter {amount} comme remboursés",
+  "payouts.done": {
+    one: "{n} personne remboursée : {amount}.",
+    other: "{n} personnes remboursées : {amount}.",
+  },
+  "payouts.failed": "{name} : {sentence}",
+  "cli.help.payout": "Le crédit des personnes parties",
+  "cli.help.payout.list": "Le lister, pour le comptable",
+  "cli.help.payout.record": "Noter qu'une personne a été remboursée",
+  "cli.option.reference": "Référence du paiement",
+  "cli.no-payouts": "Aucune personne partie n'a de crédit.",
+};

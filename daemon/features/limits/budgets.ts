@@ -1,0 +1,41 @@
+// Lists the budgets that a manager may see.
+import type { Core } from "../../core.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import type { budgetRoutes } from "./routes/budgets.ts";
+import { linesOf } from "./views.ts";
+import { reachOf } from "../../domain/permissions.ts";
+import type { User } from "../../domain/user.ts";
+
+const mostLines = 20;
+
+/** A head sees the budgets of their departments; activities belong to no department. */
+function seenBy({ accounting }: Core, me: User | undefined) {
+  const headed = accounting
+    .ask({ name: "units", kind: "department" })
+    .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
+  const reach = me ? reachOf(me, "reports.see", headed) : "everywhere";
+  return ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
+    reach === "everywhere"
+      ? kind === "department" || kind === "activity"
+      : kind === "department" && reach.departments.includes(name);
+}
+
+/** Lists the budgets of which the smallest share is left. */
+export function listBudgets(
+  deps: Core,
+  me: User | undefined,
+): HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> {
+  const { accounting } = deps;
+  const isSeen = seenBy(deps, me);
+  const owners = accounting.ask({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
+  const lines = owners.flatMap((owner) => {
+    const kind = owner.kind as "department" | "activity";
+    const title = accounting.ask({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
+    return linesOf(deps, accounting.ask({ name: "quota-lines", owner })).map((line) => ({
+      ...line,
+      title,
+    }));
+  });
+  const part = ({ left, limit }: (typeof lines)[number]): number => (limit === 0 ? 0 : left / limit);
+  return { lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, mostLines) };
+}

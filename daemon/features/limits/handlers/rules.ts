@@ -1,0 +1,20 @@
+// Print rules, and their trial on past jobs.
+import { tryRule } from "../rule-trial.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { rulesView } from "../views.ts";
+import type { ruleRoutes } from "../routes/rules.ts";
+
+export const ruleHandlers: Handlers<typeof ruleRoutes> = {
+  "GET /api/v1/rules": (deps) => ({
+    now: rulesView(deps.accounting.ask({ name: "rules" })),
+    before: deps.accounting.ask({ name: "former-rules" }).map(rulesView),
+  }),
+
+  "POST /api/v1/rules/trial": (deps, { body }) => tryRule(deps, body.rule),
+
+  "PUT /api/v1/rules": async (deps, { body, by }) => {
+    const outcome = await deps.accounting.propose({ name: "set-rules", by, zone: deps.zone, ...body });
+    return isRefusal(outcome) ? outcome : rulesView(outcome);
+  },
+};

@@ -1,0 +1,154 @@
+// Quotas, and the activities that a user may charge.
+import { z } from "zod";
+import { spans } from "../../../domain/calendar.ts";
+import { quotaUnits } from "../../../domain/quota.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, text, version } from "../../../http/schemas/shapes.ts";
+
+const ownerKind = z.enum(["user", "group", "department", "activity"]);
+/** Login of a user, or the name of a group, a department or an activity. */
+const params = z.object({ kind: ownerKind, name: z.string().trim().min(1).max(200) });
+const span = z.enum(spans);
+const limit = z.int().min(0).max(1e13);
+const limits = { pages: limit.exactOptional(), color: limit.exactOptional(), amount: limit.exactOptional() };
+
+const quotaView = z
+  .object({
+    kind: ownerKind,
+    name: z.string(),
+    ...limits,
+    /** `pages` counts sheets of paper. */
+    sheets: z.boolean(),
+    span,
+    version,
+  })
+  .meta({ id: "Quota" });
+export type QuotaView = z.output<typeof quotaView>;
+
+export const quotaLine = z
+  .object({
+    kind: ownerKind,
+    name: z.string(),
+    unit: z.enum([...quotaUnits, "sheets"]),
+    limit: z.int(),
+    used: z.int(),
+    left: z.int(),
+    /** Set aside for boxes, which may print it while they are cut off. */
+    aside: z.array(
+      z.object({
+        box: z.string(),
+        amount: z.int(),
+        /** The box does not answer. */
+        cutOff: z.literal(true).exactOptional(),
+      }),
+    ),
+    span,
+    /** Day on which it begins anew. */
+    next: z.iso.date(),
+  })
+  .meta({ id: "QuotaLine" });
+export type QuotaLineView = z.output<typeof quotaLine>;
+
+const lines = z.object({ lines: z.array(quotaLine) });
+
+export const quotaRoutes = defineRoutes({
+  "GET /api/v1/quotas": {
+    summary: { en: "Every quota", fr: "Tous les quotas" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ quotas: z.array(quotaView) }),
+  },
+  "GET /api/v1/quotas/{kind}/{name}": {
+    summary: {
+      en: "What is left of the quotas of one owner",
+      fr: "Ce qu'il reste des quotas d'une personne, d'un département ou d'une activité",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: lines,
+  },
+  "PUT /api/v1/quotas/{kind}/{name}": {
+    summary: {
+      en: "Set a quota. That of a group holds for each of its people",
+      fr: "Fixer un quota. Celui d'un groupe vaut pour chacun de ses membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      ...limits,
+      sheets: z.boolean().default(false),
+      span: span.default("month"),
+      /** Changed limits hold at once, not from the next day, month or year on. */
+      now: z.boolean().default(false),
+      version: version.exactOptional(),
+    }),
+    answer: quotaView,
+  },
+  "DELETE /api/v1/quotas/{kind}/{name}": {
+    summary: { en: "Remove a quota", fr: "Retirer un quota" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/quotas/{kind}/{name}/reset": {
+    summary: { en: "Count from 0 again", fr: "Remettre le compteur à zéro" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "GET /api/v1/me/quotas": {
+    summary: { en: "What is left of my quotas", fr: "Ce qu'il reste de mes quotas" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ activity: text.exactOptional() }),
+    answer: lines,
+  },
+  "GET /api/v1/me/activities": {
+    summary: {
+      en: "What I may print for: the one chosen last comes first",
+      fr: "Les activités que je peux imputer : la dernière choisie d'abord",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      search: z.string().max(100).exactOptional(),
+      limit: z.coerce.number().int().min(1).max(200).default(50),
+    }),
+    answer: z.object({
+      activities: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
+      total: z.int(),
+    }),
+  },
+});

@@ -1,0 +1,128 @@
+// Print rules, and their trial on past jobs.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import {
+  amount,
+  moneyOut,
+  printerName,
+  queueName,
+  text,
+  time,
+  version,
+} from "../../../http/schemas/shapes.ts";
+import { hours } from "../../../http/schemas/hours.ts";
+
+const count = z.int().min(0).max(1_000_000);
+const names = z.array(text).min(1).max(50);
+
+/** Conditions and actions with the shapes of names and money: what is read is turned into them, and answers are plain. */
+const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
+  queue: Q,
+  printer: P,
+  money: M,
+) => ({
+  groups: names.exactOptional(),
+  departments: names.exactOptional(),
+  logins: names.exactOptional(),
+  queues: z.array(queue).min(1).max(50).exactOptional(),
+  printers: z.array(printer).min(1).max(50).exactOptional(),
+  pagesOver: count.exactOptional(),
+  colorPagesOver: count.exactOptional(),
+  costOver: money.exactOptional(),
+  color: z.boolean().exactOptional(),
+  twoSided: z.boolean().exactOptional(),
+  size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
+  format: text.exactOptional(),
+  /** `*` matches anything. */
+  title: text.exactOptional(),
+  hours: hours.exactOptional(),
+});
+
+const actionOf = <P extends z.ZodType>(printer: P) =>
+  z.discriminatedUnion("do", [
+    z.strictObject({ do: z.literal("black") }),
+    z.strictObject({ do: z.literal("two-sided") }),
+    z.strictObject({ do: z.literal("confidential") }),
+    z.strictObject({ do: z.literal("refuse"), message: text.exactOptional() }),
+    z.strictObject({ do: z.literal("ask"), message: text.exactOptional() }),
+    z.strictObject({ do: z.literal("suggest"), printer }),
+    z.strictObject({ do: z.literal("redirect"), printer }),
+    z.strictObject({ do: z.literal("activity"), activity: text }),
+    /** Mails this address about each such print. */
+    z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
+    /** Share of the price that is paid, in permille. */
+    z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
+  ]);
+
+const named = {
+  id: z.string().min(1).max(64),
+  title: text.exactOptional(),
+  off: z.literal(true).exactOptional(),
+};
+const rule = z.strictObject({
+  ...named,
+  when: z.strictObject(conditionOf(queueName, printerName, amount)),
+  action: actionOf(printerName),
+});
+const ruleView = z.object({
+  ...named,
+  when: z.object(conditionOf(z.string(), z.string(), moneyOut)),
+  action: actionOf(z.string()),
+});
+const rulesView = z
+  .object({ rules: z.array(ruleView), version, at: time.exactOptional(), by: z.string().exactOptional() })
+  .meta({ id: "PrintRules" });
+export type RulesView = z.output<typeof rulesView>;
+
+export const ruleRoutes = defineRoutes({
+  "POST /api/v1/rules/trial": {
+    summary: {
+      en: "Which of the last prints a rule would have touched",
+      fr: "Les dernières impressions qu'une règle aurait touchées",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ rule }),
+    answer: z.object({
+      /** Prints it was tried on. */
+      looked: z.int(),
+      touched: z.int(),
+      saved: z.object({ amount: moneyOut, sheets: z.int() }),
+      /** The newest of them. */
+      jobs: z.array(
+        z.object({ number: z.int(), title: z.string(), at: time, login: z.string().exactOptional() }),
+      ),
+    }),
+  },
+  "GET /api/v1/rules": {
+    summary: {
+      en: "Print rules in their order, and their earlier versions",
+      fr: "Les règles d'impression dans leur ordre, et leurs versions précédentes",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ now: rulesView, before: z.array(rulesView) }),
+  },
+  "PUT /api/v1/rules": {
+    summary: {
+      en: "Set all print rules, in their order",
+      fr: "Fixer toutes les règles d'impression, dans leur ordre",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ rules: z.array(rule).max(200), version: version.exactOptional() }),
+    answer: rulesView,
+  },
+});

@@ -1,0 +1,30 @@
+// Tries a print rule on the jobs of the last thirty days.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { Rule } from "../../domain/rule.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import type { ruleRoutes } from "./routes/rules.ts";
+
+/** Time whose prints a rule is tried on: thirty days. */
+const triedMs = 30 * 24 * 60 * 60_000;
+
+type TrialAnswer = HandlerAnswer<(typeof ruleRoutes)["POST /api/v1/rules/trial"]>;
+
+/** Tells which jobs the rule would have affected, and what it would have saved at today's prices. */
+export async function tryRule({ accounting, books, zone, clock }: Core, rule: Rule): Promise<TrialAnswer> {
+  const prices = accounting.ask({ name: "printers" }).flatMap(({ name, price }) => {
+    const profile = accounting.ask({ name: "price", price });
+    return profile ? [[name, profile] as const] : [];
+  });
+  const trial = await books.ruleTrial(
+    { rule, zone, prices: Object.fromEntries(prices) },
+    clock.now() - triedMs,
+  );
+  const jobs = trial.jobs.map(({ number, title, at, login }) => ({
+    number,
+    title,
+    at,
+    ...defined({ login }),
+  }));
+  return { ...trial, saved: { ...trial.saved }, jobs };
+}

@@ -1,0 +1,65 @@
+// Presents quotas, rights and rules.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { Quota, QuotaLine, QuotaOwner } from "../../domain/quota.ts";
+import type { GroupRights } from "../../domain/right.ts";
+import type { RuleBook } from "../../domain/rule.ts";
+import type { Language } from "../../words/index.ts";
+import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
+import type { RulesView } from "./routes/rules.ts";
+import type { LimitsContext } from "./service.ts";
+
+const shownOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
+  kind,
+  name: kind === "user" ? (accounting.ask({ name: "user", id: name as UserId })?.login ?? name) : name,
+});
+
+export const quotaView = (deps: Core, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
+  ...shownOwner(deps, owner),
+  ...limits,
+  sheets: sheets ?? false,
+  span,
+  version,
+});
+
+/** Rests of quotas as the API shows them, with the names of their owners and of the boxes that hold a part. */
+export const linesOf = (deps: Core, lines: readonly QuotaLine[]): QuotaLineView[] =>
+  lines.map(({ owner, aside, ...line }) => ({
+    ...shownOwner(deps, owner),
+    ...line,
+    aside: aside.map(({ box, amount }) => ({
+      box: deps.accounting.ask({ name: "box", id: box })?.name ?? box,
+      amount,
+    })),
+  }));
+
+/** Names the boxes that are cut off: what is set aside there may be printed already. */
+export async function withSilentBoxes(
+  { cluster }: LimitsContext,
+  lines: readonly QuotaLineView[],
+  language: Language,
+): Promise<QuotaLineView[]> {
+  const silent = new Set(
+    (await cluster.view(language)).boxes.flatMap(({ name, state }) => (state === "silent" ? [name] : [])),
+  );
+  return lines.map((line) => ({
+    ...line,
+    aside: line.aside.map((part) => (silent.has(part.box) ? { ...part, cutOff: true as const } : part)),
+  }));
+}
+
+export const rightsRow = (group: string, { all, printers = {}, printerGroups }: GroupRights) => ({
+  group,
+  all: { ...all },
+  printers: { ...printers },
+  ...(printerGroups ? { printerGroups: { ...printerGroups } } : {}),
+});
+
+export const rulesView = (
+  { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
+): RulesView => ({
+  rules: structuredClone(rules) as unknown as RulesView["rules"],
+  version,
+  ...defined({ at, by }),
+});

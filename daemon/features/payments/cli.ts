@@ -1,0 +1,2 @@
+// All commands of payments.
+export { paymentCommands } from "./cli/payments.ts";

@@ -1,0 +1,135 @@
+// Verbs of `payment` for the contracts with providers.
+import type { ContractTrialView } from "../routes/contracts.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
+import { amountOf } from "../../../cli/amounts.ts";
+import { table } from "../../../cli/table.ts";
+
+export const named = (y: Cli) => y.positional("contract", { type: "string", demandOption: true });
+
+export const contractVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
+  payment
+    .command(
+      "contracts",
+      say(language, "cli.help.payment.contracts"),
+      (y) => y,
+      run(async (context) => {
+        const { contracts } = await context.client.call("GET /api/v1/payment-contracts", {});
+        const head = (["admin.name", "contracts.provider", "payments.state"] as const).map((key) =>
+          say(context.language, key),
+        );
+        const rows = contracts.map(({ name, provider, mode, offered }) => [
+          name,
+          provider,
+          say(context.language, offered ? `contracts.mode.${mode}` : "contracts.off"),
+        ]);
+        return {
+          value: { contracts },
+          lines: rows.length === 0 ? [say(context.language, "cli.no-contracts")] : table(head, rows),
+        };
+      }),
+    )
+    .command(
+      "set <contract>",
+      say(language, "cli.help.payment.set"),
+      (y) =>
+        named(y)
+          .option("provider", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.provider"),
+          })
+          .option("field", {
+            type: "string",
+            array: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.field"),
+          })
+          .option("secrets-stdin", {
+            type: "boolean",
+            describe: say(language, "cli.option.secret-fields-stdin"),
+          })
+          .option("amounts", {
+            type: "string",
+            array: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.amounts"),
+          })
+          .option("site", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.contract-site"),
+          })
+          .option("on", { type: "boolean", describe: say(language, "cli.option.offer") }),
+      run(async (context, { contract, provider, field = [], amounts, site, on, ...given }) => {
+        const fields = fieldsIn(context, [
+          ...field,
+          ...(given["secrets-stdin"] ? await linesOfInput(context) : []),
+        ]);
+        const value = await context.client.call("PUT /api/v1/payment-contracts/{contract}", {
+          params: { contract },
+          body: {
+            fields,
+            ...defined({ provider }),
+            ...(amounts === undefined ? {} : { amounts: amounts.map((amount) => amountOf(context, amount)) }),
+            ...defined({ site, offered: on }),
+          },
+        });
+        return { value, lines: [say(context.language, "cli.payment-set", { name: contract })] };
+      }),
+    )
+    .command(
+      "test <contract>",
+      say(language, "cli.help.payment.test"),
+      named,
+      run(async (context, { contract }) => {
+        const value = await context.client.call("POST /api/v1/payment-contracts/{contract}/trial", {
+          params: { contract },
+        });
+        return {
+          value,
+          lines: trialLines(context.language, value),
+          code: value.checks.some(({ result }) => result === "failed") ? 1 : 0,
+        };
+      }),
+    )
+    .command(
+      "remove <contract>",
+      say(language, "cli.help.payment.remove"),
+      named,
+      run(async (context, { contract }) => {
+        const value = await context.client.call("DELETE /api/v1/payment-contracts/{contract}", {
+          params: { contract },
+        });
+        return { value, lines: [say(context.language, "cli.payment-removed", { name: contract })] };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+/** Each `name=value`. */
+const fieldsIn = ({ language }: Context, typed: readonly string[]): Record<string, string> =>
+  Object.fromEntries(
+    typed.map((text) => {
+      const [, name, value] = /^([\w-]+)=(.*)$/s.exec(text.trim()) ?? [];
+      // The text may be a secret that was typed badly.
+      if (name === undefined || value === undefined)
+        throw new Usage(say(language, "cli.usage.field", { text: text.slice(0, 8) }));
+      return [name, value];
+    }),
+  );
+
+async function linesOfInput({ io }: Context): Promise<string[]> {
+  let text = "";
+  for await (const chunk of io.stdin) text += String(chunk);
+  return text.split(/\r?\n/).filter((line) => line.trim() !== "");
+}
+
+function trialLines(language: Language, { known, checks }: ContractTrialView): string[] {
+  const sections = [...Map.groupBy(checks, ({ result }) => result)].flatMap(([result, group]) => [
+    "",
+    say(language, `contracts.trial.result.${result}`),
+    ...group.map(({ text }) => `  ${text}`),
+  ]);
+  return [say(language, "contracts.test.done", { known }), ...sections];
+}

@@ -1,0 +1,131 @@
+// Contracts with payment providers.
+import { z } from "zod";
+import { trialResults } from "../../../domain/contract-trial.ts";
+import { type ContractName, namePattern } from "../../../domain/ids.ts";
+import { paymentModes } from "../../../domain/payment.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, done, moneyOut, version } from "../../../http/schemas/shapes.ts";
+
+export const contractName = z
+  .string()
+  .regex(namePattern)
+  .transform((value) => value as ContractName);
+export const params = z.object({ contract: contractName });
+
+const contractView = z
+  .object({
+    name: z.string(),
+    title: z.string().exactOptional(),
+    provider: z.string(),
+    site: z.string().exactOptional(),
+    mode: z.enum(paymentModes),
+    fields: z.record(z.string(), z.string()),
+    /** Names of the secrets that are set, which are never told. */
+    secrets: z.array(z.string()),
+    amounts: z.array(moneyOut),
+    offered: z.boolean(),
+    /** Address for notifications, to be entered at the provider; absent: the boxes have no public name, and ask instead. */
+    notification: z.string().exactOptional(),
+    /** Address to which the provider sends people back. */
+    back: z.string().exactOptional(),
+    /** The provider's words when it last failed. */
+    problem: z.string().exactOptional(),
+    version,
+  })
+  .meta({ id: "PaymentContract" });
+export type PaymentContractView = z.output<typeof contractView>;
+
+const providerView = z
+  .object({
+    name: z.string(),
+    title: z.string(),
+    least: moneyOut,
+    /** Says that the address for notifications has to be entered there. */
+    registersAddress: z.boolean(),
+    fields: z.array(
+      z.object({
+        name: z.string(),
+        label: z.string(),
+        secret: z.boolean(),
+        optional: z.boolean(),
+        options: z.array(z.object({ value: z.string(), label: z.string() })),
+      }),
+    ),
+  })
+  .meta({ id: "PaymentProvider" });
+export type PaymentProviderView = z.output<typeof providerView>;
+
+const trialView = z.object({
+  known: z.string(),
+  /** Faults first, then what is proven, then what is not. */
+  checks: z.array(z.object({ name: z.string(), result: z.enum(trialResults), text: z.string() })),
+});
+export type ContractTrialView = z.infer<typeof trialView>;
+
+const fieldTexts = z.record(z.string().max(64), z.string().trim().max(1_000));
+const mostAmounts = 8;
+
+export const contractRoutes = defineRoutes({
+  "GET /api/v1/payment-contracts": {
+    summary: {
+      en: "Contracts with providers of payments, and the providers there are",
+      fr: "Les contrats avec des prestataires de paiement, et les prestataires connus",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ contracts: z.array(contractView), providers: z.array(providerView) }),
+  },
+  "PUT /api/v1/payment-contracts/{contract}": {
+    summary: {
+      en: "Add or change a contract. A field that is not given stays as it is",
+      fr: "Ajouter ou modifier un contrat. Un champ absent reste tel quel",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      provider: z.string().max(64).exactOptional(),
+      title: z.string().trim().max(64).exactOptional(),
+      site: z.string().trim().max(200).exactOptional(),
+      /** All fields of the provider's form, secrets too; an empty secret stays as it is. */
+      fields: fieldTexts.exactOptional(),
+      amounts: z.array(amount).max(mostAmounts).exactOptional(),
+      offered: z.boolean().exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: contractView,
+  },
+  "DELETE /api/v1/payment-contracts/{contract}": {
+    summary: { en: "Remove a contract", fr: "Supprimer un contrat" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/payment-contracts/{contract}/trial": {
+    summary: {
+      en: "Try a contract without paying: order a page, read it back, end it, and say what stays unproven",
+      fr: "Essayer un contrat sans payer : créer une page, la relire, la fermer, et dire ce qui reste à vérifier",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: trialView,
+  },
+});

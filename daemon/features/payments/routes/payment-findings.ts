@@ -1,0 +1,66 @@
+// Findings about payments on the web: their list, and their settlement by an administrator.
+import { z } from "zod";
+import { paymentFindingKinds } from "../../../domain/payment-finding.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, count, login, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+
+const findingView = z
+  .object({
+    id: z.string(),
+    kind: z.enum(paymentFindingKinds),
+    at: time,
+    contract: z.string(),
+    /** Id under which a credit is booked. */
+    payment: z.string(),
+    /** Provider's own id. */
+    reference: z.string().exactOptional(),
+    /** The payer, where they are known and still have an account. */
+    login: z.string().exactOptional(),
+    /** Amount that was paid, where it is known. */
+    amount: moneyOut.exactOptional(),
+    reversed: moneyOut.exactOptional(),
+    doubt: z.string().exactOptional(),
+    /** The provider's words, or an amount in a foreign currency. */
+    detail: z.string().exactOptional(),
+    /** Says that it can be settled with credit for a person. */
+    creditable: z.boolean(),
+  })
+  .meta({ id: "PaymentFinding" });
+export type PaymentFindingView = z.output<typeof findingView>;
+
+export const paymentFindingRoutes = defineRoutes({
+  "GET /api/v1/payment-findings": {
+    summary: {
+      en: "Reports of providers that could not be booked, oldest first",
+      fr: "Les avis des prestataires qui n'ont pas pu être comptabilisés, les plus anciens d'abord",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ limit: count(2_000).default(200) }),
+    answer: z.object({ findings: z.array(findingView), total: z.int() }),
+  },
+  "POST /api/v1/payment-findings/{finding}/settlement": {
+    summary: {
+      en: "Settle a finding: credit its payment to `login`, or without one mark it as dealt with",
+      fr: "Traiter un paiement à vérifier : le créditer à `login`, ou sans `login` le marquer comme traité",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "runs-again",
+    params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),
+    body: z.strictObject({
+      login: login.exactOptional(),
+      /** Needed where the finding has no amount; else that amount at most. */
+      amount: amount.exactOptional(),
+      reason: text,
+    }),
+    answer: z.object({ balance: moneyOut.exactOptional() }),
+  },
+});

@@ -1,0 +1,109 @@
+// Presents tills, their receipts and the lines of their journal.
+import { defined } from "../../domain/defined.ts";
+import type { TillName } from "../../domain/ids.ts";
+import type { MoneyRow, TillRow } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { beyondHeld, newTillState, type Till, type TillReceipt, type TillState } from "../../domain/till.ts";
+import type { VatRule } from "../../domain/vat.ts";
+import { say } from "../../words/index.ts";
+import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
+import type { Core } from "../../core.ts";
+
+export const vatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRule, "earlier"> => rule;
+
+export const noSuchTill = (name: TillName): Refusal => refuse("no-such-thing", { kind: "till", name });
+
+export const titleOf = ({ accounting, config }: Core, name: TillName): string =>
+  accounting.ask({ name: "till", till: name })?.till.title || say(config.language, "till.reason", { name });
+
+export function viewOf(deps: Core, name: TillName): TillView | Refusal {
+  const found = deps.accounting.ask({ name: "till", till: name });
+  return found ? tillView(deps, found.till, found.state) : noSuchTill(name);
+}
+
+export const seen = (deps: Core, outcome: TillState | Refusal): TillView | Refusal =>
+  isRefusal(outcome) ? outcome : viewOf(deps, outcome.till);
+
+export function tillView(deps: Core, till: Till, state: TillState = newTillState(till.name, "")): TillView {
+  const { accounting } = deps;
+  const { open, held, totals, recent } = state;
+  const cashier = open && accounting.ask({ name: "user-by-login", login: open.by });
+  return {
+    name: till.name,
+    title: till.title || till.name,
+    here: till.box === deps.box,
+    box: accounting.ask({ name: "box", id: till.box })?.name ?? "",
+    ...(open
+      ? {
+          open: {
+            by: open.by,
+            name: cashier?.name ?? open.by,
+            at: open.at,
+            float: open.float,
+            ...open.totals,
+          },
+        }
+      : {}),
+    held,
+    beyond: beyondHeld(till, state),
+    mostHeld: till.mostHeld ?? 0,
+    mostADay: till.mostADay,
+    paysOut: till.paysOut ?? false,
+    automatic: till.automatic ?? false,
+    unclaimed: [...(state.unclaimed ?? [])],
+    ever: totals,
+    receipts: recent.map((receipt) => receiptLine(deps, receipt, open?.first)),
+    version: till.version ?? 0,
+  };
+}
+
+export function receiptLine(
+  { accounting }: Core,
+  receipt: TillReceipt,
+  first: number | undefined,
+): TillReceiptView {
+  const {
+    row: id,
+    line,
+    user,
+    back = false,
+    handed = false,
+    vat: _vat,
+    moreVat: _moreVat,
+    ...rest
+  } = receipt;
+  const person = accounting.ask({ name: "user", id: user });
+  return {
+    id,
+    ...rest,
+    back,
+    handed,
+    login: person?.login ?? "",
+    name: person?.name ?? "",
+    email: person?.email !== undefined,
+    undo: rest.amount > 0 && !back && first !== undefined && line >= first,
+  };
+}
+
+export function lineView(row: MoneyRow | TillRow): TillLineView[] {
+  const { till, id, at, by, reason } = row;
+  if (!till) return [];
+  const { line, act, receipt, skipped, forms, late, closing, session } = till;
+  const counted = session && {
+    at: session.at,
+    first: session.first,
+    float: session.float,
+    ...session.totals,
+  };
+  return [
+    {
+      id,
+      at,
+      by: by.name,
+      line,
+      act,
+      ...(row.kind === "till" ? {} : { login: row.login }),
+      ...defined({ receipt, skipped, reason, forms, late, closing, counted }),
+    },
+  ];
+}

@@ -1,0 +1,71 @@
+// Presents batches of vouchers, and what an import would add.
+import type { Core } from "../../core.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import type { routes, VoucherBatchView } from "./routes.ts";
+import { defined } from "../../domain/defined.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { VoucherBatch } from "../../domain/voucher.ts";
+import { ignoredColumns } from "../../runtime/sheets/table.ts";
+import type { VoucherPlan } from "./voucher-import.ts";
+import type { Language } from "../../words/index.ts";
+import { rowSentences } from "../../http/refused-rows.ts";
+
+/** Sums by value and end that a preview lists. */
+const maxKindsShown = 50;
+
+export const leftOut = ({ table, refused }: VoucherPlan, language: Language) => ({
+  problems: rowSentences(language, "import.voucher", refused),
+  refusedInAll: refused.length,
+  ignored: ignoredColumns(table),
+});
+
+export function noCards({ refused }: VoucherPlan, language: Language): Refusal {
+  const [first] = rowSentences(language, "import.voucher", refused);
+  return refuse("bad-input", {
+    field: "file",
+    ...(first ? { detail: "no-cards-because", ...first } : { detail: "no-cards" }),
+  });
+}
+
+export function viewOf({ accounting }: Core, batch: VoucherBatch): VoucherBatchView {
+  const found = accounting.ask({ name: "voucher-batches" }).find((each) => each.batch.id === batch.id);
+  return batchView(found?.batch ?? batch, found?.used ?? 0, found?.open ?? 0);
+}
+
+export const batchView = (
+  { id, title, amount, count, endsAt, madeAt, by, imported, ended }: VoucherBatch,
+  used: number,
+  open: number,
+): VoucherBatchView => ({
+  id,
+  title,
+  count,
+  used,
+  open,
+  madeAt,
+  by,
+  imported: imported === true,
+  ended: ended === true,
+  ...defined({ amount, endsAt }),
+});
+
+/** Sums up the cards of a file by value and last day. */
+export function previewView(
+  plan: VoucherPlan,
+  language: Language,
+): HandlerAnswer<(typeof routes)["POST /api/v1/vouchers/preview"]> {
+  const { table, cards, total } = plan;
+  const kinds = [...Map.groupBy(cards, ({ amount, ends }) => `${amount} ${ends}`).values()].slice(
+    0,
+    maxKindsShown,
+  );
+  return {
+    columns: [...table.columns],
+    count: cards.length,
+    total,
+    kinds: kinds.flatMap(([card, ...others]) =>
+      card ? [{ amount: card.amount, count: others.length + 1, ...defined({ ends: card.ends }) }] : [],
+    ),
+    ...leftOut(plan, language),
+  };
+}
