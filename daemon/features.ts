@@ -53,7 +53,6 @@ export interface Services {
   readonly scans: scans.ScansService;
   readonly jobs: jobs.JobsService;
   readonly printServers: printServers.PrintServersService;
-  readonly notifications: notifications.NotificationsService;
   readonly reports: reports.ReportsService;
   readonly integrations: integrations.IntegrationsService;
   readonly privacy: privacy.PrivacyService;
@@ -189,13 +188,13 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   });
   const { upload } = jobsService;
   const backupService = backup.start(core, { ...platform.restoring, ledger, engine, signIn: passwords });
+  notifications.start(core, { ...site, cluster });
   return {
     ...basics,
     terminals: terminalsService,
     scans: scansService,
     jobs: jobsService,
     printServers: printServers.start({ certificates, upload }),
-    notifications: notifications.start(core, { ...site, cluster }),
     reports: reports.start(core, { ...jobsService, cluster }),
     integrations: integrations.start(core),
     privacy: privacy.start(core, {
@@ -250,7 +249,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(scans.handlers, services.scans),
   ...withService(jobs.handlers, services.jobs),
   ...withService(printServers.handlers, services.printServers),
-  ...withService(notifications.handlers, services.notifications),
+  ...notifications.handlers,
   ...withService(reports.handlers, services.reports),
   ...withService(integrations.handlers, services.integrations),
   ...withService(privacy.handlers, services.privacy),

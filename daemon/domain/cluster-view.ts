@@ -58,3 +58,7 @@ export interface ClusterView {
   readonly exposure: { readonly setAside: number; readonly overdraft: number };
   readonly boxes: ClusterBoxView[];
 }
+
+/** Only a box that is alone or cut off may take over: a page that was left open must not split a cluster whose voters are back. */
+export const mayTakeOver = ({ role, cutOffSince }: ClusterView): boolean =>
+  role === "alone" || cutOffSince !== undefined;

@@ -1,4 +1,6 @@
 // A box for tests of the API and the CLI: the real decisions and answers over a Map; scripted printers, terminals and ledger.
+import { BackgroundFiles } from "../../daemon/features/reports/background-files.ts";
+import { Overview } from "../../daemon/features/reports/overview.ts";
 import assert from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
 import { tmpdir } from "node:os";
@@ -328,6 +330,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       config: { currency: "EUR" },
     }),
     cluster: aloneCluster(accounting),
+    backgroundFiles: new BackgroundFiles({ clock, random: systemRandom, log }),
+    overview: new Overview(),
     cutOff: neverCutOff,
     clouds: new Clouds({ accounting, secrets: seals, http, log, addressOf: () => undefined }),
     cardReading: fake.cardReading,

@@ -17,7 +17,7 @@ import { type Counts, featuresOf, movement } from "./counts.ts";
 import { sizeMovements } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/contract.ts";
 
-interface TrialRequest {
+export interface TrialRequest {
   readonly part: TrialPart;
   /** Pages that the operator makes. */
   readonly made: number;

@@ -102,8 +102,10 @@ function isKept({ accounting }: JobsContext, id: JobId): boolean {
 }
 
 /** Says whether the job is to be deleted, by this box or another. */
-export const isToBeDeleted = ({ deletions, clock }: JobsContext, job: Job): boolean =>
-  isHeld(job) && (deletions.has(job.id) || isLeaving(job, clock.now()));
+export const isToBeDeleted = (
+  { deletions, clock }: Pick<JobsContext, "deletions" | "clock">,
+  job: Job,
+): boolean => isHeld(job) && (deletions.has(job.id) || isLeaving(job, clock.now()));
 
 /** Says whether `by` can undo the deletion of a job. */
 export const canKeep = ({ deletions }: JobsContext, { id, leaving }: Job, by: Actor): boolean =>

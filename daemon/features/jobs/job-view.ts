@@ -1,4 +1,5 @@
 // Jobs, live and ended, as the API shows them.
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { copiesOf, impressionsInCopy, tallyOfCopy } from "../../domain/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
@@ -16,13 +17,18 @@ import { boxOf } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
 
 /** Names the box that prints a job in place of the one that has its document: only that box knows how it goes. */
-function atSettler({ accounting }: JobsContext, { copy: _, ...job }: Job): Job {
+function atSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
   const settler = job.reservation && accounting.ask({ name: "reservation", id: job.reservation })?.settler;
   return settler ? { ...job, spoolBox: settler } : job;
 }
 
 /** A live job as the API shows it, with its price at `printer`, or at the cheapest of its queue. */
-export function jobView(deps: JobsContext, job: Job, language: Language, printer?: PrinterName): JobView {
+export function jobView(
+  deps: Core & Pick<JobsContext, "away" | "deletions" | "printers">,
+  job: Job,
+  language: Language,
+  printer?: PrinterName,
+): JobView {
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
   const quote =
@@ -50,7 +56,7 @@ export function jobView(deps: JobsContext, job: Job, language: Language, printer
 
 /** Reasons of a stopped printer: they explain why its job does not print. */
 function standstill(
-  { printers }: JobsContext,
+  { printers }: Pick<JobsContext, "printers">,
   { state, printer }: Job,
   language: Language,
 ): Pick<JobView, "state" | "sentence"> | undefined {
@@ -137,7 +143,7 @@ function endedBy(
   return who === undefined || who.kind === "box" ? {} : { by: who.name };
 }
 
-function described(deps: JobsContext, job: Job): Omit<JobView, "held"> {
+function described(deps: Core, job: Job): Omit<JobView, "held"> {
   const owner =
     job.sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: job.sender.user });
   const { document } = job;

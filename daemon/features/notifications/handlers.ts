@@ -4,9 +4,8 @@ import { myMessageHandlers } from "./handlers/my-messages.ts";
 import { pushHandlers } from "./handlers/push.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
-import type { NotificationsContext } from "./service.ts";
 
-export const handlers: Handlers<typeof routes, NotificationsContext> = {
+export const handlers: Handlers<typeof routes> = {
   ...mailHandlers,
   ...myMessageHandlers,
   ...pushHandlers,

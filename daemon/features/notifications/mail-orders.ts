@@ -9,7 +9,7 @@ import { formatWhen } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 import { languageFor, peopleWith } from "./mail-recipients.ts";
-import { push, type PushSender, senderWith } from "./handlers/push.ts";
+import { push, type PushSender, senderWith } from "./push/sender.ts";
 import { publicOrigin } from "../network/public-origin.ts";
 import type { NotificationsContext } from "./service.ts";
 

@@ -1,13 +1,13 @@
-// What the handlers of notifications need besides the core.
+// What the alerts and the senders of messages need besides the core. The handlers need only the core.
 import type { NetworkService } from "../network/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { Cluster } from "../../boxes/boxes-service.ts";
 import type { Core } from "../../core.ts";
 
-export interface NotificationsService
+export interface NotificationsNeeds
   extends Pick<NetworkService, "certificates" | "addresses">,
     Pick<PrintersService, "printers"> {
-  readonly cluster: Cluster;
+  readonly cluster: Pick<Cluster, "view">;
 }
 
-export type NotificationsContext = Core & NotificationsService;
+export type NotificationsContext = Core & NotificationsNeeds;

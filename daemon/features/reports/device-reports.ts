@@ -13,7 +13,7 @@ import type { ReportTable, TableParts } from "./table.ts";
 import { formatDay } from "../../words/format.ts";
 import { say } from "../../words/index.ts";
 import { wallTimeOf } from "../../runtime/days.ts";
-import type { ReportsContext } from "./service.ts";
+import type { Core } from "../../core.ts";
 
 /** Alerts in one list: as many as a statement has movements. */
 const mostAlerts = 15_000;
@@ -27,7 +27,7 @@ export interface DeviceReportQuery {
 
 /** `period`: ms since 1970. */
 export async function deviceReport(
-  deps: ReportsContext,
+  deps: Core,
   parts: TableParts,
   query: DeviceReportQuery,
   period: Pick<AlertQuery, "from" | "to" | "upTo">,
@@ -77,7 +77,7 @@ export async function deviceReport(
 }
 
 function deviceOf(
-  { accounting }: ReportsContext,
+  { accounting }: Core,
   { printer, box }: DeviceReportQuery,
 ): AlertDevice | Refusal | undefined {
   if (printer !== undefined) return { kind: "printer", name: printer };
@@ -88,7 +88,7 @@ function deviceOf(
 
 /** Says from when on alerts are known, where the period begins before. */
 function withNote(
-  { zone }: ReportsContext,
+  { zone }: Core,
   parts: TableParts,
   { from }: AlertQuery,
   { knownSince }: AlertCoverage,
@@ -101,7 +101,7 @@ function withNote(
 }
 
 /** Printers and boxes of today, and the names that people know. */
-function knownDevices({ accounting }: ReportsContext) {
+function knownDevices({ accounting }: Core) {
   const printers = new Map(
     accounting.ask({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
   );

@@ -1,10 +1,22 @@
 // What the handlers of reports need besides the core.
-import type { JobsService } from "../jobs/index.ts";
 import type { Cluster } from "../../boxes/boxes-service.ts";
 import type { Core } from "../../core.ts";
+import type { JobsService } from "../jobs/index.ts";
+import type { BackgroundFiles } from "./background-files.ts";
+import type { Overview } from "./overview.ts";
 
-export interface ReportsService extends JobsService {
-  readonly cluster: Cluster;
+/** The parts of jobs are for the timeline, which shows the jobs that wait or print now. */
+export interface ReportsNeeds extends Pick<JobsService, "away" | "deletions" | "printers"> {
+  /** A report names the boxes whose rows may still be missing. */
+  readonly cluster: Pick<Cluster, "view">;
+}
+
+export interface ReportsService extends ReportsNeeds {
+  readonly backgroundFiles: BackgroundFiles;
+  readonly overview: Overview;
 }
 
 export type ReportsContext = Core & ReportsService;
+
+/** What is needed to build a report. */
+export type ReportSources = Core & Pick<ReportsNeeds, "cluster">;

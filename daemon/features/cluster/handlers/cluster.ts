@@ -1,4 +1,5 @@
 // Cluster: lists its boxes and starts the acts of `daemon/boxes/`, each logged with its author.
+import { mayTakeOver } from "../../../domain/cluster-view.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { clusterRoutes } from "../routes/cluster.ts";
 import type { Handlers } from "../../../http/handler.ts";
@@ -40,10 +41,8 @@ export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
   "POST /api/v1/cluster/recovery": (deps, { body, by }) =>
     begun(deps, () => deps.cluster.recover(body.name, by)),
 
-  // A page that was left open must not split a cluster whose voters have come back.
   "POST /api/v1/cluster/takeover": async (deps, { body, by, language }) => {
-    const { role, cutOffSince } = await deps.cluster.view(language);
-    if (role !== "alone" && cutOffSince === undefined) return refuse("cluster-answers");
+    if (!mayTakeOver(await deps.cluster.view(language))) return refuse("cluster-answers");
     return begun(deps, () => deps.cluster.recover(body.name, by));
   },
 

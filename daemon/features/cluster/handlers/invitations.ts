@@ -1,13 +1,10 @@
 // Boxes that are expected, from a list of names and places.
-import { defined } from "../../../domain/defined.ts";
-import type { InvitedBox } from "../../../domain/box.ts";
-import { isName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
 import type { invitationRoutes } from "../routes/invitations.ts";
-import { freeName } from "../../../domain/free-name.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { ClusterContext } from "../service.ts";
+import { boxesIn } from "../invitation-list.ts";
 
 export const invitationHandlers: Handlers<typeof invitationRoutes, ClusterContext> = {
   "GET /api/v1/cluster/invitations": ({ cluster }) => ({
@@ -27,16 +24,3 @@ export const invitationHandlers: Handlers<typeof invitationRoutes, ClusterContex
   "DELETE /api/v1/cluster/invitations/{name}": async ({ cluster }, { params, by }) =>
     (await cluster.uninvite(params.name, by)) ?? { done: true },
 };
-
-const heads: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
-const longestPlace = 100;
-
-/** Name and place in each row; a first row may say so. A name is written as addresses need it: Salle des profs is salle-des-profs. */
-export function boxesIn(rows: readonly (readonly string[])[]): InvitedBox[] {
-  const hasHead = heads.has((rows[0]?.[0] ?? "").toLowerCase());
-  return rows.slice(hasHead ? 1 : 0).flatMap(([name = "", place = ""]) => {
-    if (name === "") return [];
-    const known = isName(name) ? name : freeName(name, new Set());
-    return [{ name: known, ...defined({ place: place === "" ? undefined : place.slice(0, longestPlace) }) }];
-  });
-}

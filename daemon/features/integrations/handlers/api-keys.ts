@@ -4,9 +4,8 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { apiKeyRoutes, ApiKeyView } from "../routes/api-keys.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { IntegrationsContext } from "../service.ts";
 
-export const apiKeyHandlers: Handlers<typeof apiKeyRoutes, IntegrationsContext> = {
+export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
   "GET /api/v1/api-keys": ({ accounting }) => ({
     keys: accounting
       .ask({ name: "api-keys" })

@@ -10,9 +10,9 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { approvalRoutes, LargeActView } from "../routes/approvals.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { IntegrationsContext } from "../service.ts";
+import type { Core } from "../../../core.ts";
 
-export const approvalHandlers: Handlers<typeof approvalRoutes, IntegrationsContext> = {
+export const approvalHandlers: Handlers<typeof approvalRoutes> = {
   "GET /api/v1/approvals": ({ accounting, clock }) => ({
     rule: ruleView(accounting.ask({ name: "approval-rule" })),
     acts: accounting.ask({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
@@ -48,7 +48,7 @@ const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule,
   people,
 });
 
-const viewOf = (accounting: IntegrationsContext["accounting"], act: LargeAct, now: number): LargeActView => ({
+const viewOf = (accounting: Core["accounting"], act: LargeAct, now: number): LargeActView => ({
   id: act.id,
   kind: act.kind,
   by: act.by,

@@ -1,14 +1,14 @@
 // Webhooks: set up, listed, tried and removed.
 import { defined } from "../../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Webhook } from "../../../domain/webhook.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import { newWebhookSecret } from "../webhooks/client.ts";
-import { eventId, isTaken } from "../webhooks/deliveries.ts";
-import { bodyOf, eventOf } from "../webhooks/events.ts";
+import { isTaken } from "../webhooks/deliveries.ts";
 import type { webhookRoutes, WebhookView } from "../routes/webhooks.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { IntegrationsContext } from "../service.ts";
+import { eventAgain, trialOf } from "../webhooks/manual-events.ts";
 
 const secretBytes = 32;
 
@@ -44,24 +44,6 @@ export const webhookHandlers: Handlers<typeof webhookRoutes, IntegrationsContext
     return { taken: isTaken(answer), ...answer };
   },
 };
-
-const trialOf = ({ clock, random }: IntegrationsContext) => ({
-  id: uuidv7(clock.now(), random),
-  body: bodyOf({ type: "test", at: clock.now(), data: {} }),
-});
-
-/** The same event with its former id. */
-function eventAgain(
-  { books }: IntegrationsContext,
-  { id: hook, last = [] }: Webhook,
-  id: string,
-): { readonly id: string; readonly body: string } | Refusal {
-  const delivery = last.find((each) => each.id === id);
-  const [row] = delivery ? books.rowsAfter(delivery.row - 1) : [];
-  // After a restore another row may have this place.
-  const event = row && eventId(hook, row.id) === id ? eventOf(row) : undefined;
-  return event ? { id, body: bodyOf(event) } : refuse("no-such-thing", { kind: "delivery", name: id });
-}
 
 const viewOf = ({ id, url, topics, createdAt, failure, last = [] }: Webhook): WebhookView => ({
   id,

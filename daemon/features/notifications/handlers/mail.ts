@@ -4,9 +4,8 @@ import type { MailFailure } from "../../../runtime/mail/smtp.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { mailRoutes } from "../routes/mail.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { NotificationsContext } from "../service.ts";
 
-export const mailHandlers: Handlers<typeof mailRoutes, NotificationsContext> = {
+export const mailHandlers: Handlers<typeof mailRoutes> = {
   "GET /api/v1/mail": ({ mailer }, { language }) => ({
     ready: mailer.isSetUp,
     servers: mailer.servers().map(({ number, server, failure }) => ({

@@ -7,9 +7,9 @@ import { type Language, say } from "../../../words/index.ts";
 import { messageSentence } from "../../../words/messages.ts";
 import type { myMessageRoutes } from "../routes/my-messages.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { NotificationsContext } from "../service.ts";
+import type { Core } from "../../../core.ts";
 
-export const myMessageHandlers: Handlers<typeof myMessageRoutes, NotificationsContext> = {
+export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
   "GET /api/v1/me/messages": (deps, { me, language }) => {
     const messages = deps.accounting
       .ask({ name: "messages", user: me.id })
@@ -35,7 +35,7 @@ export const myMessageHandlers: Handlers<typeof myMessageRoutes, NotificationsCo
   },
 };
 
-function noticesOf({ accounting, mailer }: NotificationsContext, { notices = {}, mailed = [], email }: User) {
+function noticesOf({ accounting, mailer }: Core, { notices = {}, mailed = [], email }: User) {
   const usual = accounting.ask({ name: "notices" })?.events ?? {};
   return {
     events: noticeEvents.map((event) => ({
@@ -53,7 +53,7 @@ function noticesOf({ accounting, mailer }: NotificationsContext, { notices = {},
 const isolated = (title: string): string =>
   `\u2068${title.replace(/[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "")}\u2069`;
 
-const told = ({ currency, zone }: NotificationsContext, language: Language, message: Message): string =>
+const told = ({ currency, zone }: Core, language: Language, message: Message): string =>
   messageSentence(
     language,
     message,

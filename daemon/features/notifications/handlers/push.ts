@@ -1,15 +1,11 @@
-// Messages on people's devices while no page is open: browsers that want them, and the messages themselves.
-import { isPushService, type PushAddress } from "../../../domain/push-address.ts";
+// Browsers that want messages while no page is open.
+import { isPushService } from "../../../domain/push-address.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { encrypted, PushKey } from "../push/encryption.ts";
 import type { pushRoutes } from "../routes/push.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { NotificationsContext } from "../service.ts";
+import { keyOf } from "../push/sender.ts";
 
-const keyOf = ({ secrets }: Pick<NotificationsContext, "secrets">): PushKey =>
-  new PushKey(Buffer.from(secrets.mac("web push"), "base64url"));
-
-export const pushHandlers: Handlers<typeof pushRoutes, NotificationsContext> = {
+export const pushHandlers: Handlers<typeof pushRoutes> = {
   "GET /api/v1/me/push": (deps, { me }) => ({
     key: keyOf(deps).public,
     endpoints: deps.accounting.ask({ name: "push-addresses", user: me.id }).map(({ endpoint }) => endpoint),
@@ -24,53 +20,3 @@ export const pushHandlers: Handlers<typeof pushRoutes, NotificationsContext> = {
   "DELETE /api/v1/me/push": (deps, { me, query, by }) =>
     deps.accounting.propose({ name: "remove-push", by, user: me.id, endpoint: query.endpoint }),
 };
-
-/** Sends a request to a push service; answers its HTTP status. */
-export type PushSender = (
-  endpoint: string,
-  headers: Readonly<Record<string, string>>,
-  body: Uint8Array,
-) => Promise<number>;
-
-/** A message that a device did not get within an hour is on the page. */
-const livesS = 3_600;
-
-/** Makes the sender that posts push messages. It answers the HTTP status. */
-export const senderWith =
-  ({ http }: Pick<NotificationsContext, "http">): PushSender =>
-  async (endpoint, headers, body) =>
-    (await http.send(endpoint, { method: "POST", headers, body })).status;
-
-export interface PushMessage {
-  readonly title: string;
-  readonly text: string;
-  /** Page that it opens. */
-  readonly page: string;
-}
-
-/** Answers `gone` where the browser wants no more. */
-export async function push(
-  deps: NotificationsContext,
-  to: PushAddress,
-  message: PushMessage,
-  send: PushSender,
-): Promise<"sent" | "gone" | "failed"> {
-  const { random, clock, settings, log } = deps;
-  const body = encrypted(JSON.stringify(message), to, { secret: random.bytes(32), salt: random.bytes(16) });
-  const contact = settings.config.mail.sender ?? "quoin@localhost";
-  const headers = {
-    "content-type": "application/octet-stream",
-    "content-encoding": "aes128gcm",
-    ttl: String(livesS),
-    authorization: keyOf(deps).authorization(to.endpoint, contact, clock.now()),
-  };
-  try {
-    const status = await send(to.endpoint, headers, body);
-    if (status === 404 || status === 410) return "gone";
-    if (status < 300) return "sent";
-    log.info("a push service refused a message", { status });
-  } catch (error) {
-    log.info("a push service does not answer", { error });
-  }
-  return "failed";
-}

@@ -1,14 +1,11 @@
-// Gathers what the papers say from the settings and the state.
-import { defined } from "../../../domain/defined.ts";
-import { accessibilityStatement } from "../papers/accessibility-statement.ts";
+// The legal papers, as a page or as a PDF.
 import { paperPage } from "../papers/paper.ts";
-import { type RegisterFacts, privacyRegister } from "../papers/privacy-register.ts";
+import { privacyRegister } from "../papers/privacy-register.ts";
 import { paperFile } from "../papers/paper-file.ts";
-import { formatDay } from "../../../words/format.ts";
 import type { paperRoutes } from "../routes/papers.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
 import type { PrivacyContext } from "../service.ts";
+import { common, registerFacts, statementOf } from "../papers/facts.ts";
 
 export const paperHandlers: Handlers<typeof paperRoutes, PrivacyContext> = {
   "GET /api/v1/papers/{paper}": async (deps, { params: { paper: name }, query }) => {
@@ -27,104 +24,3 @@ export const paperHandlers: Handlers<typeof paperRoutes, PrivacyContext> = {
     };
   },
 };
-
-const common = ({ settings, clock, zone }: PrivacyContext) => ({
-  organisation: settings.config.receipts.issuer,
-  contact: settings.config.mail.sender,
-  day: formatDay("fr", clock.now(), zone),
-});
-
-async function statementOf(deps: PrivacyContext) {
-  const { version } = deps;
-  const { http, https } = deps.addresses();
-  const site = publicOrigin(deps) ?? https ?? http;
-  // The box answers this machine alone, or its own name is not set: no address to print.
-  const isOwn = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
-  return accessibilityStatement({ ...common(deps), site: isOwn ? undefined : site, version });
-}
-
-const hostOf = (address: string): string => URL.parse(address)?.host ?? address;
-const named = (name: string, address: string | undefined): string =>
-  address === undefined ? name : `${name} (${hostOf(address)})`;
-
-function registerFacts(deps: PrivacyContext): RegisterFacts {
-  const { accounting, settings } = deps;
-  const { clouds, mailToPrint, people, spool, visits, listen } = settings.config;
-  return {
-    ...common(deps),
-    ...exchangesOf(deps),
-    people: accounting.ask({ name: "user-count" }),
-    boxes: accounting.ask({ name: "boxes" }).length,
-    clouds: clouds.nextcloud === undefined ? [] : [named("Nextcloud", clouds.nextcloud)],
-    mailToPrint: mailToPrint.address !== undefined,
-    visits: visits.open,
-    holdHours: spool.holdHours,
-    keepPrintedHours: spool.keepPrintedHours,
-    retention: accounting.ask({ name: "retention" }),
-    safePages: listen.https !== undefined,
-    safePrinting: listen.ipps !== undefined,
-    openWays: openWaysOf(deps),
-    secondFactor: people.secondFactor,
-    alwaysHeld: accounting.ask({ name: "queues" }).every(({ mode }) => mode === "pull"),
-  };
-}
-
-type Exchanges =
-  | "directories"
-  | "signInServices"
-  | "paymentProviders"
-  | "mailServers"
-  | "webhooks"
-  | "programs"
-  | "mailsReports"
-  | "scans";
-
-/** Senders and receivers of personal data. */
-function exchangesOf({ accounting, settings, clock }: PrivacyContext): Pick<RegisterFacts, Exchanges> {
-  const { mail, scans } = settings.config;
-  const { scanners, folder } = accounting.ask({ name: "scanning" });
-  const server = folder?.path.split("/").find((part) => part !== "");
-  return {
-    directories: accounting.ask({ name: "sources" }).map(({ name, title = name }) => title),
-    signInServices: accounting
-      .ask({ name: "providers" })
-      .filter(({ offered }) => offered)
-      .map(({ name, title = name, address }) => named(title, address)),
-    paymentProviders: accounting
-      .ask({ name: "payment-contracts" })
-      .filter(({ offered }) => offered)
-      .map(({ provider }) => provider),
-    mailServers: [mail, mail.second, mail.third].flatMap(({ server: name }) => name ?? []),
-    webhooks: [...new Set(accounting.ask({ name: "webhooks" }).map(({ url }) => hostOf(url)))],
-    programs: accounting
-      .ask({ name: "api-keys" })
-      .flatMap(({ name, endsAt = Infinity }) => (endsAt > clock.now() ? [name] : [])),
-    mailsReports: accounting.ask({ name: "report-mails" }).length > 0,
-    ...(scanners.length > 0
-      ? {
-          scans: {
-            days: scans.keepDays,
-            ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }),
-          },
-        }
-      : {}),
-  };
-}
-
-function openWaysOf({ settings }: PrivacyContext): readonly string[] {
-  const { listen, mail, mailToPrint, scans } = settings.config;
-  const ways: readonly (readonly [boolean, string])[] = [
-    [listen.lpd !== undefined, "Envoi par LPD activé"],
-    [listen.raw !== undefined, "Envoi direct (port 9100) activé"],
-    [
-      mailToPrint.listen !== undefined && !mailToPrint.onlyEncrypted,
-      "Documents acceptés par e-mail sans chiffrement",
-    ],
-    [scans.ftp !== undefined, "Numérisations reçues par FTP"],
-    [
-      [mail, mail.second, mail.third].some(({ server, encryption }) => server && encryption === "none"),
-      "E-mails envoyés sans chiffrement",
-    ],
-  ];
-  return ways.flatMap(([isOpen, way]) => (isOpen ? [way] : []));
-}

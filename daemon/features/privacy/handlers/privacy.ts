@@ -1,11 +1,12 @@
 // Personal data: retention, export, erasure.
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { checkErasure } from "../erasure-check.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import type { Language } from "../../../words/index.ts";
 import type { privacyRoutes, PrivacyView } from "../routes/privacy.ts";
 import type { FileAnswer, Handlers } from "../../../http/handler.ts";
 import type { PrivacyContext } from "../service.ts";
-import { noSuchUser, withFormer } from "../../../http/find-user.ts";
+import { withFormer } from "../../../http/find-user.ts";
 
 export const privacyHandlers: Handlers<typeof privacyRoutes, PrivacyContext> = {
   "GET /api/v1/privacy": (deps) => view(deps),
@@ -20,16 +21,12 @@ export const privacyHandlers: Handlers<typeof privacyRoutes, PrivacyContext> = {
   "GET /api/v1/users/{login}/data": (deps, { params, language }) =>
     withFormer(deps, params.login, (user) => fileOf(deps, user, language)),
 
-  // Takes only the exact login or id: what cannot be undone must not hit a guessed person.
   "DELETE /api/v1/users/{login}/data": (deps, { params, by }) =>
-    withFormer(deps, params.login, (user) => {
-      const typed = params.login.normalize("NFC").toLowerCase();
-      if (user.login !== typed && user.id !== typed) return noSuchUser(params.login);
-      // An administrator cannot erase their own account.
-      if (by.kind === "operator" && by.name === user.login && user.login !== "")
-        return refuse("still-in-use", { kind: "user", name: user.login });
-      return deps.privacy.erase(user, by, deps.accounting);
-    }),
+    withFormer(
+      deps,
+      params.login,
+      (user) => checkErasure(user, params.login, by) ?? deps.privacy.erase(user, by, deps.accounting),
+    ),
 
   "GET /api/v1/me/data": (deps, { me, language }) => fileOf(deps, me, language),
 

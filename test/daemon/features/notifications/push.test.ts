@@ -6,7 +6,7 @@ import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import { sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
-import type { PushMessage, PushSender } from "../../../../daemon/features/notifications/handlers/push.ts";
+import type { PushMessage, PushSender } from "../../../../daemon/features/notifications/push/sender.ts";
 import type { NoticeDefaults } from "../../../../daemon/domain/message.ts";
 import { isPushService } from "../../../../daemon/domain/push-address.ts";
 import { money } from "../../../../daemon/domain/money.ts";

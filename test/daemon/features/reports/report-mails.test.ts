@@ -1,7 +1,7 @@
 // Tests reports by mail: once for each month that ends, to addresses and to the heads of departments.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mailDue } from "../../../../daemon/features/reports/handlers/report-mails.ts";
+import { mailDue } from "../../../../daemon/features/reports/report-mails.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
 import { noSums } from "../../../../daemon/domain/report.ts";

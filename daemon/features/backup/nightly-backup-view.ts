@@ -1,0 +1,38 @@
+// Presents the plan of the nightly backup, and how the last one went.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type BackupFailure, isRunning } from "../../domain/nightly-backup.ts";
+import { backupFailureFacts } from "../../words/backup-failure.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { NightlyBackupView } from "./routes/nightly-backup.ts";
+
+export function viewOf({ accounting, clock }: Core, language: Language): NightlyBackupView {
+  const backup = accounting.ask({ name: "nightly-backup" });
+  if (!backup) return { version: 0, running: false };
+  const { at, folder, user, keep, otherDisk = false, paused = false, version = 1, files, failure } = backup;
+  const [last] = files;
+  return {
+    plan: {
+      at,
+      folder,
+      keep,
+      paused,
+      sameDisk: !otherDisk && !folder.startsWith("//"),
+      ...defined({ user }),
+    },
+    version,
+    running: isRunning(backup, clock.now()),
+    ...defined({
+      last: last && { at: last.at, name: last.name, bytes: last.bytes, files: files.length },
+      failure: failure && failureView(failure, language),
+    }),
+  };
+}
+
+function failureView(
+  { at, problem }: BackupFailure,
+  language: Language,
+): NonNullable<NightlyBackupView["failure"]> {
+  const facts = backupFailureFacts(language, problem);
+  return { at, problem, sentence: say(language, "doctor.backup-failed", facts), remedy: facts.remedy };
+}

@@ -1,0 +1,80 @@
+// Imports a file of counters by user code, and books the pages in it.
+import type { CodeReading } from "./readings.ts";
+import type { Core } from "../../../core.ts";
+import { type CounterFile, readCounterFile } from "./counters.ts";
+import { codeMakerNamed } from "./registry.ts";
+import type { CopierPoint } from "../copier-point.ts";
+import { featuresOf } from "../counts.ts";
+import type { Copier } from "../../../domain/copier.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { everyUser, withCodes } from "./code-list.ts";
+
+/** Codes that a refusal names. */
+const maxNamedCodes = 5;
+
+/** Counters by people's codes show that the copier asks for them, so no trial copies are needed. Their columns show what it counts. */
+async function learnFromFile(
+  { accounting, clock, box, log }: Core,
+  copier: Copier,
+  { rows }: CounterFile,
+  by: Actor,
+): Promise<void> {
+  const { name } = copier;
+  const trial = { at: clock.now(), made: 0, counted: 0 };
+  const saved = copier.trial
+    ? copier
+    : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
+  const found = { features: featuresOf(rows[0]?.counts ?? {}) };
+  if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
+  // The file's pages are booked whether this succeeds or not. The next file reports the counters again.
+  await accounting
+    .propose({
+      name: "report-copier",
+      by: { kind: "box", name: box },
+      copier: name,
+      version: saved.version ?? 1,
+      found,
+    })
+    .catch((error: unknown) => log.warn("a copier's counters were not recorded", { copier: name, error }));
+}
+
+const unreadParts = ({ unreadColumns, unreadCodes }: CounterFile): Partial<Omit<CounterFile, "rows">> =>
+  Object.fromEntries(Object.entries({ unreadColumns, unreadCodes }).filter(([, list]) => list.length > 0));
+
+interface CounterUpload {
+  /** The cells of the uploaded file. */
+  readonly rows: readonly (readonly string[])[];
+  /** Which of the copier's counters were reset since the previous file. */
+  readonly reset: CodeReading["reset"];
+  readonly by: Actor;
+}
+
+/** Reads a file of counters by user code, and books each person's new pages. */
+export async function importCounters(
+  deps: Core,
+  copier: Copier,
+  point: CopierPoint,
+  { rows, reset, by }: CounterUpload,
+) {
+  const maker = codeMakerNamed(copier.profile);
+  const file = readCounterFile(rows, maker);
+  if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
+  // Also of people who have left or may copy no longer: their pages were made.
+  const owners = new Map<string, UserId>();
+  for await (const users of everyUser(deps))
+    for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
+  const owned = file.rows.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
+  const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
+  const people = owned.length - unknown.length;
+  if (people === 0)
+    return refuse("copier-codes-unknown", { codes: unknown.slice(0, maxNamedCodes).join(", ") });
+  const outcome = await point.readCodes({ rows: owned, ...defined({ reset }) });
+  if (outcome === "backwards") return refuse("copier-codes-lower");
+  if (outcome === "other") return refuse("copier-codes-other");
+  if (outcome === "repeat") return { people, pages: 0, unknown, repeat: true as const };
+  await learnFromFile(deps, copier, file, by);
+  return { people, pages: outcome, unknown, ...unreadParts(file) };
+}

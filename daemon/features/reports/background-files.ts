@@ -1,0 +1,72 @@
+// Makes files of reports in the background, and keeps them for a day for the user who asked.
+import type { Core } from "../../core.ts";
+import { dayMs } from "../../domain/time-units.ts";
+import type { FileAnswer } from "../../http/handler.ts";
+import { uuidv7 } from "../../runtime/random.ts";
+import { say } from "../../words/index.ts";
+import { mediaTypes, reportFile } from "./files.ts";
+import type { PreparedReportFile } from "./long-report.ts";
+import type { ReportFileView } from "./routes/report-files.ts";
+
+interface StoredFile extends ReportFileView {
+  readonly owner: string;
+  readonly file?: FileAnswer;
+}
+
+/** A file can take several megabytes, so the oldest ones make room for new ones. */
+const maxFiles = 20;
+
+const toView = ({ owner: _owner, file: _file, ...view }: StoredFile): ReportFileView => view;
+
+/** The files are held in memory, and are lost when the box restarts. */
+export class BackgroundFiles {
+  readonly #core: Pick<Core, "clock" | "random" | "log">;
+  readonly #files = new Map<string, StoredFile>();
+
+  constructor(core: Pick<Core, "clock" | "random" | "log">) {
+    this.#core = core;
+  }
+
+  /** Lists a user's files, newest first. */
+  list(owner: string): ReportFileView[] {
+    this.#deleteExpired();
+    return [...this.#files.values()]
+      .filter((file) => file.owner === owner)
+      .toReversed()
+      .map(toView);
+  }
+
+  /** Returns a file if it is ready and belongs to this user. */
+  find(id: string, owner: string): FileAnswer | undefined {
+    this.#deleteExpired();
+    const stored = this.#files.get(id);
+    return stored?.owner === owner ? stored.file : undefined;
+  }
+
+  /** Starts making a file, and returns at once. */
+  start({ name, order, more }: PreparedReportFile, owner: string): ReportFileView {
+    const { clock, random, log } = this.#core;
+    const at = clock.now();
+    const id = uuidv7(at, random);
+    const started: StoredFile = { id, name, title: order.table.title, at, part: 0, isReady: false, owner };
+    const update = (change: Partial<StoredFile>): void => {
+      this.#files.set(id, { ...(this.#files.get(id) ?? started), ...change });
+    };
+    this.#deleteExpired();
+    this.#files.set(id, started);
+    for (const oldest of [...this.#files.keys()].slice(0, -maxFiles)) this.#files.delete(oldest);
+    reportFile(order, { more, tell: (part) => update({ part }) }).then(
+      (body) => update({ part: 1, isReady: true, file: { name, type: mediaTypes[order.as], body } }),
+      (error: unknown) => {
+        log.error("the file of a report was not made", { error });
+        update({ sentence: say(order.language, "report.file.failed") });
+      },
+    );
+    return toView(started);
+  }
+
+  #deleteExpired(): void {
+    const now = this.#core.clock.now();
+    for (const { id, at } of this.#files.values()) if (now - at > dayMs) this.#files.delete(id);
+  }
+}
