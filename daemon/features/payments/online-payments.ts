@@ -30,6 +30,7 @@ import { PaymentRecords, type RecordParts } from "./payment-records.ts";
 import {
   type Account,
   type Notification,
+  type PaymentOrder,
   type PaymentProvider,
   ProviderRefused,
   type ProviderTools,
@@ -309,7 +310,7 @@ export class OnlinePayments {
     const known = this.#open(name);
     if (isRefusal(known)) return known;
     if (!user) return refuse("no-such-thing", { kind: "user", name: id });
-    const { contract, provider, account } = known;
+    const { contract, provider } = known;
     const least = provider.least(config.currency);
     if (amount < least) return refuse("payment-least", { total: least });
     const step = provider.step(config.currency, contract.mode);
@@ -353,21 +354,28 @@ export class OnlinePayments {
       back: `${origin}/payments/${name}/return`,
       notification: `${notified}/payments/${name}/notification`,
     };
+    return this.#requestPage(known, order, by);
+  }
+
+  /** Gets the page for a new payment from its provider. If that fails, the payment is canceled. */
+  async #requestPage(known: OpenContract, order: PaymentOrder, by: Actor): PaymentOutcome<"begin"> {
+    const { accounting } = this.#parts;
+    const { contract, provider, account } = known;
     try {
       const page = await provider.begin(this.#tools, account, order);
-      this.#failures.delete(name);
+      this.#failures.delete(contract.name);
       const changed = await accounting.propose({
         name: "change-payment",
         by,
-        payment: begun.id,
+        payment: order.payment,
         change: page,
       });
-      return isRefusal(changed) ? changed : { payment: begun.id, page: page.page };
+      return isRefusal(changed) ? changed : { payment: order.payment, page: page.page };
     } catch (error) {
       await accounting.propose({
         name: "change-payment",
         by,
-        payment: begun.id,
+        payment: order.payment,
         change: { state: "canceled" },
       });
       return this.#failed(known, error);

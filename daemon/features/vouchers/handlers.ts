@@ -4,14 +4,13 @@ import type { Call, Handlers } from "../../http/handler.ts";
 import { createBatch, importBatch } from "./batches.ts";
 import { batchView, leftOut, noCards, previewView, viewOf } from "./views.ts";
 import { planVouchers, type VoucherPlan } from "./voucher-import.ts";
-import { defined } from "../../domain/defined.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { shownCode } from "../../domain/voucher.ts";
-import { codesOf, voucherIndex } from "./codes.ts";
-import { voucherSheets } from "./voucher-sheets-file.ts";
+import { voucherIndex } from "./codes.ts";
+import { printBatch } from "./batch-sheets.ts";
 import { say } from "../../words/index.ts";
 import type { routes } from "./routes.ts";
 import { withUser } from "../../http/find-user.ts";
@@ -59,30 +58,8 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
     },
   },
 
-  "GET /api/v1/vouchers/{batch}/sheets": async (deps, { params, language }) => {
-    const batch = deps.accounting.ask({ name: "voucher-batch", batch: params.batch });
-    if (!batch || batch.imported || batch.amount === undefined) return noSuchBatch(params.batch);
-    const { id, title, amount, count, endsAt } = batch;
-    const codes = codesOf(deps.secrets, id, count).map(shownCode);
-    const site = deps.config.box.name;
-    const { http, https = http } = deps.addresses();
-    const order = {
-      codes,
-      title,
-      amount,
-      site,
-      language,
-      currency: deps.currency,
-      zone: deps.zone,
-      page: https,
-      ...defined({ endsAt }),
-    };
-    return {
-      name: `${title.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.pdf`,
-      type: "application/pdf",
-      body: await voucherSheets(order),
-    };
-  },
+  "GET /api/v1/vouchers/{batch}/sheets": (deps, { params, language }) =>
+    printBatch(deps, params.batch, language),
 
   "DELETE /api/v1/vouchers/{batch}": async (deps, { params, by }) => {
     const ended = await deps.accounting.propose({ name: "end-vouchers", by, batch: params.batch });
@@ -95,8 +72,6 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
   "POST /api/v1/me/vouchers": (deps, { me, body, by, id }) =>
     redeem(deps, { user: me.id, code: body.code, by, id }),
 };
-
-const noSuchBatch = (name: string): Refusal => refuse("no-such-thing", { kind: "vouchers", name });
 
 const redeem = (
   { accounting, secrets }: Core,

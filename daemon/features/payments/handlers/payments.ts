@@ -3,7 +3,6 @@ import { compareStatementFile } from "../payment-comparison.ts";
 import { myPaymentView, offerViews, paymentView } from "../views.ts";
 import type { paymentRoutes } from "../routes/payments.ts";
 import { defined } from "../../../domain/defined.ts";
-import { reversalOf } from "../../../domain/ids.ts";
 
 import type { Payment } from "../../../domain/payment.ts";
 import { hasPermission } from "../../../domain/permissions.ts";
@@ -11,6 +10,7 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { say } from "../../../words/index.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { publicOrigin } from "../../network/public-origin.ts";
+import { reversePayment } from "../reversal.ts";
 import type { PaymentsContext } from "../service.ts";
 
 export const paymentHandlers: Handlers<typeof paymentRoutes, PaymentsContext> = {
@@ -44,23 +44,9 @@ export const paymentHandlers: Handlers<typeof paymentRoutes, PaymentsContext> = 
     return isRefusal(outcome) ? outcome : paymentView(deps, deps.payments.records.find(id, user) ?? payment);
   },
 
-  "POST /api/v1/payments/{payment}/reversal": async (deps, { params, body: { total, reason }, by }) => {
+  "POST /api/v1/payments/{payment}/reversal": async (deps, { params, body, by }) => {
     const payment = paymentNamed(deps, params.payment);
-    if (isRefusal(payment)) return payment;
-    const { id, user, state, reversed = 0, reinstatements } = payment;
-    if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
-    if (total <= reversed)
-      return { balance: deps.accounting.ask({ name: "user-credit", user })?.balance ?? 0 };
-    const act = reversalOf(id, total, reinstatements);
-    return deps.accounting.propose({
-      name: "reverse-payment",
-      by,
-      id: act,
-      payment: id,
-      user,
-      total,
-      reason,
-    });
+    return isRefusal(payment) ? payment : reversePayment(deps, payment, body, by);
   },
 
   "POST /api/v1/payment-contracts/{contract}/statement": (deps, { params, document, language }) =>
