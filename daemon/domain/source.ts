@@ -1,6 +1,7 @@
 // Sources of people: directories and lists that are read again and again, and the runs that read them.
 import type { BoxId, SourceName } from "./ids.ts";
 import type { User } from "./user.ts";
+import type { PersonProfile } from "./person-fields.ts";
 
 export interface Source {
   readonly name: SourceName;
@@ -56,19 +57,4 @@ export interface RunCounts {
 }
 
 /** Fields of a person that a source can give. An empty one is empty there; an absent one is not the source's. */
-export type SyncedFields = Partial<
-  Pick<
-    User,
-    | "name"
-    | "email"
-    | "department"
-    | "groups"
-    | "activities"
-    | "asksActivity"
-    | "site"
-    | "homeFolder"
-    | "comment"
-    | "limited"
-    | "endsAt"
-  >
->;
+export type SyncedFields = PersonProfile & Partial<Pick<User, "name" | "limited" | "endsAt">>;

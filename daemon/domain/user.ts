@@ -3,6 +3,7 @@ import type { BoxId, ProviderName, SourceName, UserId } from "./ids.ts";
 import type { NoticeChoices, NoticeEvent } from "./message.ts";
 import type { Money } from "./money.ts";
 import { hourMs } from "./time-units.ts";
+import type { PersonProfile } from "./person-fields.ts";
 
 /** Roles over the affairs of others. Every user may do everything for themselves. */
 export const roles = [
@@ -40,7 +41,7 @@ export interface PersonSource {
  */
 export type ReleaseMode = "default" | "manual" | "automatic";
 
-export interface User {
+export interface User extends PersonProfile {
   readonly id: UserId;
   readonly realm: string;
   readonly login: string;
@@ -49,10 +50,6 @@ export interface User {
   readonly limited: boolean;
   /** Debt that a limited person may have. Absent: not at all. */
   readonly overdraft?: Money;
-  readonly department?: string;
-  /** Student, staff, visitor: what they pay goes by these. Absent: none. */
-  readonly groups?: readonly string[];
-  readonly email?: string;
   /** The address as an administrator entered it. The person is known by it while it is also `email`, which they may change themselves. */
   readonly enteredEmail?: string;
   readonly release: ReleaseMode;
@@ -74,17 +71,10 @@ export interface User {
   readonly kind?: "guest";
   /** Session of a visitor without an account (`daemon/domain/visit.ts`): they are in no list of people. */
   readonly visit?: string;
-  readonly comment?: string;
-  readonly homeFolder?: string;
   /** Further logins that lead to this person. */
   readonly logins?: readonly string[];
-  /** Activities, projects or cost centres that this person may print for; `*`: every one of the place. */
-  readonly activities?: readonly string[];
-  /** Is asked for the activity of each job. */
-  readonly asksActivity?: boolean;
-  /** The one that they chose last, which is offered first. */
+  /** The activity that they chose last, which is offered first. */
   readonly lastActivity?: string;
-  readonly site?: string;
   readonly sources?: readonly PersonSource[];
   /** End of a guest's account, or of a user's time here, ms since 1970. */
   readonly endsAt?: number;

@@ -1,6 +1,7 @@
 // English. The source of the keys: every other catalogue is typed by this one.
 import { words as system } from "../features/system/words.en.ts";
 import { accounts } from "../features/people/words/accounts.en.ts";
+import { personFieldWords } from "../features/people/words/person-fields.en.ts";
 import { acts } from "../features/jobs/words/acts.en.ts";
 import { adding } from "../features/printers/words/adding.en.ts";
 import { admin } from "./en/admin.ts";
@@ -53,6 +54,7 @@ import { visits } from "../features/people/words/visits.en.ts";
 export const en = {
   ...system,
   ...accounts,
+  ...personFieldWords,
   ...acts,
   ...adding,
   ...admin,

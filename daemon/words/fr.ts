@@ -2,6 +2,7 @@
 import type { Words } from "./en.ts";
 import { words as system } from "../features/system/words.fr.ts";
 import { accounts } from "../features/people/words/accounts.fr.ts";
+import { personFieldWords } from "../features/people/words/person-fields.fr.ts";
 import { acts } from "../features/jobs/words/acts.fr.ts";
 import { adding } from "../features/printers/words/adding.fr.ts";
 import { admin } from "./fr/admin.ts";
@@ -55,6 +56,7 @@ import type { Translation } from "./shape.ts";
 export const fr: Translation<Words> = {
   ...system,
   ...accounts,
+  ...personFieldWords,
   ...acts,
   ...adding,
   ...admin,

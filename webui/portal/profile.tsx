@@ -3,6 +3,7 @@ import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
+import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
 import { ask } from "../shared/api.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -12,10 +13,9 @@ import { Folded } from "./folded.tsx";
 export function Profile({ me }: { readonly me: MeView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const [email, setEmail] = useState(me.email ?? "");
   const change = useMutation({
     mutationFn: (
-      body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | "email">> & {
+      body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | OwnField>> & {
         language?: "fr" | "en";
       },
     ) => ask("PATCH /api/v1/me", { body }),
@@ -26,33 +26,15 @@ export function Profile({ me }: { readonly me: MeView }) {
       <Text c="dimmed" size="sm" dir="auto">
         {[me.name, me.login, me.department].filter((part) => part !== undefined).join(" · ")}
       </Text>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          change.mutate({ email: email.trim() });
-        }}
-      >
-        <Group align="flex-end">
-          <TextInput
-            flex={1}
-            type="email"
-            label={say("portal.mine.email")}
-            description={say("portal.mine.email.hint")}
-            value={email}
-            onChange={(event) => setEmail(event.currentTarget.value)}
-            autoComplete="email"
-            maxLength={254}
-          />
-          <Button
-            type="submit"
-            variant="default"
-            disabled={email.trim() === (me.email ?? "")}
-            loading={change.isPending}
-          >
-            {say("page.save")}
-          </Button>
-        </Group>
-      </form>
+      {ownFields.map((field) => (
+        <OwnFieldForm
+          key={field}
+          field={field}
+          saved={me[field] ?? ""}
+          isSaving={change.isPending}
+          save={(value) => change.mutate({ [field]: value })}
+        />
+      ))}
       <LanguageChoice chosen={(language) => change.mutate({ language })} />
       <Select
         label={say("portal.mine.release")}
@@ -77,5 +59,41 @@ export function Profile({ me }: { readonly me: MeView }) {
       />
       <ProblemNotice error={change.error} />
     </Folded>
+  );
+}
+
+interface OwnFieldFormProps {
+  readonly field: OwnField;
+  readonly saved: string;
+  readonly isSaving: boolean;
+  readonly save: (value: string) => void;
+}
+
+function OwnFieldForm({ field, saved, isSaving, save }: OwnFieldFormProps) {
+  const { say } = useWords();
+  const [value, setValue] = useState(saved);
+  const { kind, maxLength } = personFields[field];
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        save(value.trim());
+      }}
+    >
+      <Group align="flex-end">
+        <TextInput
+          flex={1}
+          label={say(`portal.mine.${field}`)}
+          description={say(`portal.mine.${field}.hint`)}
+          value={value}
+          onChange={(event) => setValue(event.currentTarget.value)}
+          maxLength={maxLength}
+          {...(kind === "email" ? { type: "email", autoComplete: "email" } : {})}
+        />
+        <Button type="submit" variant="default" disabled={value.trim() === saved} loading={isSaving}>
+          {say("page.save")}
+        </Button>
+      </Group>
+    </form>
   );
 }

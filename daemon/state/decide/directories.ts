@@ -14,7 +14,7 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isFull } from "./credentials.ts";
 import { withoutEmpty } from "./emptied.ts";
 import { wasRemoved } from "./leavers.ts";
-import { alwaysThere, mostLogins, setLogins } from "./people.ts";
+import { alwaysThere, mostLogins, needsUpgrade, setLogins } from "./people.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
@@ -221,6 +221,7 @@ function syncPerson(
   if ("refused" in run) return run;
   const login = loginOf(command.login);
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
   const known = knownPerson(view, command, login);
   // A login alone says nothing of who it is: next year's namesake would have the money of the one who left.
   if (known?.closed && loginOf(command.personId) === login) return refuse("account-closed");

@@ -4,9 +4,16 @@ import { defined } from "../../domain/defined.ts";
 import { type JobId, userAccount, type UserId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
-import { money, type Money } from "../../domain/money.ts";
+import { money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RoleScope, User } from "../../domain/user.ts";
+import {
+  ownFields,
+  personFieldNames,
+  type PersonProfile,
+  pickFields,
+  requiredLevel,
+} from "../../domain/person-fields.ts";
 import { keys } from "../keys.ts";
 import { levelOf, profiledFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
@@ -30,39 +37,15 @@ export interface PeopleCommands {
       login: string;
       displayName: string;
       limited: boolean;
-      department?: string;
-      groups?: readonly string[];
-      email?: string;
-    } & Partial<LaterProfile>;
+    } & PersonProfile &
+      Pick<User, "kind" | "endsAt">;
     answer: User;
   };
   "change-user": {
     input: {
       user: UserId;
       /** An empty text or list takes the field away. `enteredEmail` goes with an `email` that an administrator enters. */
-      change: Partial<
-        Pick<
-          User,
-          | (
-              | "name"
-              | "limited"
-              | "department"
-              | "groups"
-              | "email"
-              | "enteredEmail"
-              | "password"
-              | "pin"
-              | "roles"
-              | "language"
-            )
-          | ("release" | "titlesHidden" | "moreTime")
-        >
-      > &
-        Partial<LaterProfile> & {
-          readonly logins?: readonly string[];
-          readonly scope?: RoleScope;
-          readonly overdraft?: Money;
-        };
+      change: PersonProfile & Partial<Pick<User, ChangeableField>>;
     } & SeenVersion;
     answer: User;
   };
@@ -70,11 +53,23 @@ export interface PeopleCommands {
   "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
 }
 
-/** Fields of a user that exist from feature level 2 on. */
-type LaterProfile = Pick<
-  User,
-  "comment" | "homeFolder" | "activities" | "asksActivity" | "site" | "kind" | "endsAt"
->;
+/** What `change-user` can change beside the profile. */
+type ChangeableField =
+  | "name"
+  | "limited"
+  | "overdraft"
+  | "enteredEmail"
+  | "logins"
+  | "password"
+  | "pin"
+  | "roles"
+  | "scope"
+  | "kind"
+  | "endsAt"
+  | "language"
+  | "release"
+  | "titlesHidden"
+  | "moreTime";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
   "claim-box": {
@@ -97,7 +92,7 @@ export const peopleCommands: CommandTable<PeopleCommands> = {
     decide: changeUser,
     level: 1,
     observer: ({ change }) =>
-      Object.keys(change).every((field) => ownFields.has(field)) ? "person" : "administrator",
+      Object.keys(change).every((field) => selfServiceFields.has(field)) ? "person" : "administrator",
     permission: permissionForChange,
     offline: "never",
     repeat: "by-id",
@@ -134,36 +129,15 @@ function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User
 
 /** Adds a user by hand or from a list, with their profile. */
 function addUser(command: Command<"add-user">, view: View): User | Refusal {
-  const {
-    limited,
-    department,
-    groups,
-    email,
-    comment,
-    homeFolder,
-    activities,
-    asksActivity,
-    site,
-    kind,
-    endsAt,
-  } = command;
-  const later = withoutEmpty<Partial<User>>({
-    comment,
-    homeFolder,
-    activities,
-    asksActivity,
-    site,
-    kind,
-    endsAt,
-  });
-  if (Object.keys(later).length > 0 && levelOf(view.get(keys.meta)) < profiledFrom)
-    return refuse("upgrade-under-way");
-  const more = {
+  const { limited, department, groups, email, kind, endsAt } = command;
+  const fields = {
+    // These two are stored even when they are empty.
     ...defined({ department, groups }),
     ...(email ? { email, enteredEmail: email } : {}),
-    ...later,
+    ...withoutEmpty<Partial<User>>({ ...pickFields(command, personFieldNames), kind, endsAt }),
   };
-  const user = newUser(command, view, { limited, ...more });
+  if (needsUpgrade(view, fields)) return refuse("upgrade-under-way");
+  const user = newUser(command, view, { limited, ...fields });
   if (!("refused" in user)) audit(view, command, "user added", user.login);
   return user;
 }
@@ -196,8 +170,8 @@ function newUser(
 }
 
 /** Fields that users may change about themselves; the rest needs an administrator. */
-const ownFields: ReadonlySet<string> = new Set([
-  "email",
+const selfServiceFields: ReadonlySet<string> = new Set([
+  ...ownFields,
   "release",
   "titlesHidden",
   "moreTime",
@@ -214,18 +188,16 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-const laterFields = [
-  "comment",
-  "homeFolder",
-  "logins",
-  "activities",
-  "asksActivity",
-  "site",
-  "scope",
-  "kind",
-  "endsAt",
-  "overdraft",
-] as const;
+/** Fields outside the profile's table that exist from `profiledFrom` on. */
+const laterFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
+
+/** Says whether one of these fields is still unknown to some box of the cluster. */
+export function needsUpgrade(view: View, fields: Partial<User>): boolean {
+  const level = levelOf(view.get(keys.meta));
+  if (level < profiledFrom && laterFields.some((field) => fields[field] !== undefined)) return true;
+  return level < requiredLevel(fields);
+}
+
 /** Fields that say something where they are empty. */
 export const alwaysThere = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
 /** Further logins of one person. */
@@ -283,8 +255,7 @@ function refusesChange(
 ): Refusal | undefined {
   if ((change.overdraft ?? 0) < 0)
     return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
-  if (laterFields.some((field) => change[field] !== undefined) && levelOf(view.get(keys.meta)) < profiledFrom)
-    return refuse("upgrade-under-way");
+  if (needsUpgrade(view, change)) return refuse("upgrade-under-way");
   for (const { name, fields } of before.sources ?? []) {
     const field = fields.find((each) => each in change && !isEqual(before, change, each));
     if (field !== undefined && view.get(keys.source(name))) return refuse("field-synced", { field, name });

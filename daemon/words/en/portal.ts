@@ -102,8 +102,6 @@ export const portal = {
     other: "You can send 50 files at a time: {n} were left out.",
   },
 
-  "portal.mine.email": "E-mail address",
-  "portal.mine.email.hint": "Optional. We use it to notify you.",
   "portal.secrets": "Code and PIN",
   "portal.code.draw": "New code",
   "portal.code.drawn": "Your new code: {code}",

@@ -48,9 +48,6 @@ export const cli: Translation<typeof source> = {
   "cli.option.name": "Le nom de la personne",
   "cli.option.limited": "Imprime dans la limite du crédit (par défaut)",
   "cli.option.unlimited": "Peut imprimer sans crédit",
-  "cli.option.department": "Le département",
-  "cli.option.email": "Son adresse e-mail",
-  "cli.option.groups": "Ses groupes, comme « personnel, échecs »",
   "cli.option.key": "Une même clé n'agit qu'une fois : pour les scripts",
   "cli.option.uri": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… ou folder:/…",
   "cli.option.snmp-user":

@@ -105,8 +105,6 @@ export const portal: Translation<typeof source> = {
     other: "50 fichiers à la fois au maximum : {n} n'ont pas été envoyés.",
   },
 
-  "portal.mine.email": "Adresse e-mail",
-  "portal.mine.email.hint": "Facultative. Sert à vous prévenir.",
   "portal.secrets": "Code et PIN",
   "portal.code.draw": "Nouveau code",
   "portal.code.drawn": "Votre nouveau code : {code}",

@@ -13,6 +13,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { BringList, sendList } from "../parts/bring-list.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
+import { freeTextFields } from "../../../daemon/words/person-fields.ts";
 
 const fields = [
   "login",
@@ -28,8 +29,7 @@ const fields = [
   "credit",
   "site",
   "activities",
-  "homeFolder",
-  "comment",
+  ...freeTextFields,
   "id",
   "logins",
   "asksActivity",

@@ -25,11 +25,11 @@ import { Needs, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Advanced } from "../parts/advanced.tsx";
 import { presetsAsked } from "./queries.ts";
+import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
 
 export type Directory = NonNullable<SourceView["directory"]>;
 type Trial = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
 
-const presets = ["active-directory", "openldap", "supann"] as const;
 const fields = [
   "login",
   "name",
@@ -39,8 +39,7 @@ const fields = [
   "cards",
   "activities",
   "site",
-  "homeFolder",
-  "comment",
+  ...freeTextFields,
   "endsAt",
   "disabled",
   "id",
@@ -136,9 +135,13 @@ function Reached({
         label={say("source.preset")}
         value={preset}
         onChange={(value) =>
-          change({ ...directory, attributes: {}, preset: presets.find((each) => each === value) ?? preset })
+          change({
+            ...directory,
+            attributes: {},
+            preset: directoryPresets.find((each) => each === value) ?? preset,
+          })
         }
-        data={presets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
+        data={directoryPresets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
         allowDeselect={false}
       />
       <TextInput

@@ -9,7 +9,14 @@ import { useWords } from "../../shared/words.tsx";
 import { ToldOrConflict } from "../parts/conflict.tsx";
 import { EndInput } from "../parts/end-input.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { type LockedFields, type Person, PersonFields, stateOf } from "./person-fields.tsx";
+import {
+  type LockedFields,
+  type Person,
+  PersonFields,
+  formFields,
+  personOf,
+  stateOf,
+} from "./person-fields.tsx";
 import { Section } from "../parts/section.tsx";
 
 const releases = ["default", "manual", "automatic"] as const;
@@ -106,18 +113,6 @@ function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
   );
 }
 
-const personOf = (user: UserView): Person => ({
-  name: user.name,
-  email: user.email ?? "",
-  department: user.department ?? "",
-  site: user.site ?? "",
-  groups: user.groups,
-  activities: user.activities ?? [],
-  logins: user.logins ?? [],
-  homeFolder: user.homeFolder ?? "",
-  comment: user.comment ?? "",
-});
-
 const trimmed = (person: Person): Person =>
   Object.fromEntries(
     Object.entries(person).map(([key, value]) => [key, typeof value === "string" ? value.trim() : value]),
@@ -128,19 +123,6 @@ const changedIn = (mine: Person, theirs: Person): Partial<Person> =>
   Object.fromEntries(
     Object.entries(mine).filter(([key, value]) => String(value) !== String(theirs[key as keyof Person])),
   );
-
-const labels = {
-  name: "admin.account.name",
-  email: "admin.account.email",
-  department: "admin.account.department",
-  site: "admin.account.site",
-  groups: "admin.account.groups",
-  activities: "admin.page.activities",
-  logins: "admin.account.logins",
-  homeFolder: "admin.account.homeFolder",
-  comment: "admin.account.comment",
-} as const;
-const fields = Object.keys(labels) as (keyof Person)[];
 
 function Named({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
   const { say } = useWords();
@@ -170,8 +152,8 @@ function Named({ user, locked }: { readonly user: UserView; readonly locked: Loc
         <PersonFields person={person} change={setPerson} locked={locked} all />
         <ToldOrConflict
           error={error}
-          fields={fields.map((key) => ({
-            label: say(labels[key]),
+          fields={formFields.map((key) => ({
+            label: say(`admin.account.${key}`),
             mine: String(mine[key]),
             theirs: String(theirs[key]),
           }))}

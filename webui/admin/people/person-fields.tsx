@@ -1,32 +1,37 @@
 // Fields of a user, for adding and changing: grouped, and locked where a directory gives them.
 import { SimpleGrid, TagsInput, Textarea, TextInput } from "@mantine/core";
+import type { ChangeEvent } from "react";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useWords } from "../../shared/words.tsx";
 import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
+import {
+  fieldsOfKind,
+  freeTextFields,
+  mapFields,
+  personFields,
+  textFields,
+} from "../../../daemon/words/person-fields.ts";
 
-export interface Person {
-  readonly name: string;
-  readonly email: string;
-  readonly department: string;
-  readonly site: string;
-  readonly groups: readonly string[];
-  readonly activities: readonly string[];
-  /** Further logins. */
-  readonly logins: readonly string[];
-  readonly homeFolder: string;
-  readonly comment: string;
-}
+const listFields = [...fieldsOfKind("units"), "logins"] as const;
 
-export const nobody: Person = {
-  name: "",
-  email: "",
-  department: "",
-  site: "",
-  homeFolder: "",
-  comment: "",
-  groups: [],
-  activities: [],
-  logins: [],
-};
+/** The fields of the form, in its order. */
+export const formFields = [
+  "name",
+  ...fieldsOfKind("email", "unit"),
+  ...listFields,
+  ...freeTextFields,
+] as const;
+
+export type Person = Required<Pick<UserView, (typeof formFields)[number]>>;
+
+/** The form's values for a user: a field that they lack is empty. */
+export const personOf = (user: Partial<Person>): Person => ({
+  name: user.name ?? "",
+  ...mapFields(textFields, (field) => user[field] ?? ""),
+  ...mapFields(listFields, (field) => [...(user[field] ?? [])]),
+});
+
+export const nobody: Person = personOf({});
 
 /** Field → name of the directory or list that gives it. */
 export type LockedFields = Readonly<Partial<Record<string, string>>>;
@@ -40,23 +45,30 @@ interface Props {
   readonly all?: boolean;
 }
 
-type TextField = "name" | "email" | "homeFolder";
+type TextField = "name" | (typeof textFields)[number];
+
+const maxNameLength = 200;
 
 /** Fields of a user's profile; those in `locked` are disabled and name their source. */
 export function PersonFields({ person, change, disabled = false, locked = {}, all = false }: Props) {
   const { say } = useWords();
   const put = (part: Partial<Person>): void => change({ ...person, ...part });
   const state = (key: keyof Person) => stateOf(say, locked, key, disabled);
-  const text = (key: TextField) => (
-    <TextInput
-      label={say(`admin.account.${key}`)}
-      value={person[key]}
-      onChange={(event) => put({ [key]: event.currentTarget.value })}
-      maxLength={key === "email" ? 254 : key === "name" ? 200 : 400}
-      autoComplete="off"
-      {...state(key)}
-    />
-  );
+  const text = (key: TextField) => {
+    const props = {
+      label: say(`admin.account.${key}`),
+      value: person[key],
+      onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+        put({ [key]: event.currentTarget.value }),
+      maxLength: key === "name" ? maxNameLength : personFields[key].maxLength,
+      ...state(key),
+    };
+    return key !== "name" && personFields[key].kind === "paragraph" ? (
+      <Textarea key={key} autosize minRows={1} {...props} />
+    ) : (
+      <TextInput key={key} autoComplete="off" {...props} />
+    );
+  };
   return (
     <>
       <SimpleGrid cols={{ base: 1, xs: 2 }} verticalSpacing="sm">
@@ -98,16 +110,7 @@ export function PersonFields({ person, change, disabled = false, locked = {}, al
             clearable
             clearButtonProps={{ "aria-label": say("admin.clear") }}
           />
-          {text("homeFolder")}
-          <Textarea
-            label={say("admin.account.comment")}
-            value={person.comment}
-            onChange={(event) => put({ comment: event.currentTarget.value })}
-            maxLength={1000}
-            autosize
-            minRows={1}
-            {...state("comment")}
-          />
+          {freeTextFields.map(text)}
         </>
       )}
     </>

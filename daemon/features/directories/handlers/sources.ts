@@ -5,7 +5,8 @@ import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
-import { presets, presetValues } from "../sources/directory-options.ts";
+import { directoryPresets } from "../../../domain/person-fields.ts";
+import { presetValues } from "../sources/directory-options.ts";
 import { listOptions } from "../sources/list-options.ts";
 import { isSourceProblem } from "../sources/source-problem.ts";
 import type { sourceRoutes } from "../routes/sources.ts";
@@ -16,7 +17,7 @@ import { listedCredit } from "../sources/listed-credit.ts";
 export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> = {
   "GET /api/v1/sources": (deps, { language }) => ({
     sources: deps.accounting.ask({ name: "sources" }).map((source) => sourceView(deps, source, language)),
-    presets: presets.map((name) => ({ name, ...presetValues[name] })),
+    presets: directoryPresets.map((name) => ({ name, ...presetValues[name] })),
   }),
 
   "GET /api/v1/sources/{source}": (deps, { params, language }) => {

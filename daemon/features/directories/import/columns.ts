@@ -3,6 +3,7 @@ import { amountHead, listedAmount, plainHead } from "../../../runtime/sheets/cel
 import { isPapercutRow, papercutOrder } from "./papercut-users.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { searchedRows, type Table, type TableColumn, tableOf } from "../../../runtime/sheets/table.ts";
+import { freeTextFields, mapFields, personFieldNames, personFields } from "../../../domain/person-fields.ts";
 
 /** Fields that a column can hold. */
 export const importFields = [
@@ -20,8 +21,7 @@ export const importFields = [
   "id",
   "site",
   "activities",
-  "homeFolder",
-  "comment",
+  ...freeTextFields,
   "logins",
   "asksActivity",
   "release",
@@ -41,9 +41,6 @@ const heads: Readonly<Record<ImportField, readonly string[]>> = {
   name: "nomcomplet nometprenom nomprenom prenomnom fullname displayname nomaffiche".split(" "),
   firstName: "prenom firstname givenname prenomusuel".split(" "),
   lastName: "nom nomdefamille lastname surname familyname sn nomusuel name".split(" "),
-  email: "email mail courriel adresseemail adressemail adresseelectronique emailaddress".split(" "),
-  department: "departement department service classe class division bureau".split(" "),
-  groups: "groupe groupes group groups profil statut categorie".split(" "),
   card: "carte card badge numerocarte numerodecarte nocarte ncarte cardnumber cardid carte1 carte2 numerocarte1 numerocarte2 secondcard primarycardnumber secondarycardnumber cardidnumber primarycardidnumber secondarycardidnumber".split(
     " ",
   ),
@@ -59,16 +56,9 @@ const heads: Readonly<Record<ImportField, readonly string[]>> = {
   id: "matricule ine numeroetudiant numetudiant numerodetudiant studentid employeeid studentnumber staffnumber".split(
     " ",
   ),
-  site: "site campus etablissement school".split(" "),
-  activities:
-    "activite activites activity activities projet projets project centredecout costcentre costcenter".split(
-      " ",
-    ),
-  homeFolder: "dossierpersonnel repertoirepersonnel homefolder homedirectory homedir".split(" "),
   logins: "loginassocie loginsassocies alias aliases usernamealias secondlogin autreidentifiant".split(" "),
-  asksActivity: "avecgestiondactivites gestiondactivites asksactivity".split(" "),
   release: "liberationdesimpressions liberation release releasemode".split(" "),
-  comment: "commentaire commentaires comment comments remarque remarques notes".split(" "),
+  ...mapFields(personFieldNames, (name) => personFields[name].heads.split(" ")),
 };
 
 type Fields = readonly (ImportField | undefined)[];

@@ -6,8 +6,10 @@ import type { UserId } from "../../../domain/ids.ts";
 import type { Quota } from "../../../domain/quota.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
 import type { PrintCode, User } from "../../../domain/user.ts";
+import { isPersonField, type PersonFieldName } from "../../../domain/person-fields.ts";
 import { replaceFile } from "../../../runtime/files.ts";
 import type { GivenCredit } from "./opening-credit.ts";
+import { importFields } from "./columns.ts";
 
 /** Steps of one import, written before the first of them, so that it can be undone wherever it broke off. */
 export interface ImportRecord {
@@ -70,21 +72,14 @@ export interface PastImport {
   readonly partial: boolean;
 }
 
-export const profileKeys = [
-  "name",
-  "email",
-  "department",
-  "groups",
-  "limited",
-  "site",
-  "activities",
-  "homeFolder",
-  "comment",
-  "logins",
-  "asksActivity",
-  "release",
-] as const;
-export type ProfilePart = Partial<Pick<User, (typeof profileKeys)[number]>>;
+const otherKeys = ["name", "limited", "logins", "release"] as const;
+type ProfileKey = PersonFieldName | (typeof otherKeys)[number];
+export type ProfilePart = Partial<Pick<User, ProfileKey>>;
+
+/** The columns that change a user's record. */
+export const profileKeys = importFields.filter(
+  (field): field is ProfileKey => isPersonField(field) || otherKeys.some((key) => key === field),
+);
 
 /** Number of imports that can be undone: they name users, so they are kept no longer than a mistake takes to be noticed. */
 const keptImports = 5;

@@ -6,6 +6,13 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { isOpenPayment } from "../../../domain/open-money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
+import {
+  emptyValue,
+  fieldsOfKind,
+  isPersonField,
+  personFieldNames,
+  pickFields,
+} from "../../../domain/person-fields.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
 import type { ListPins } from "../list-pins.ts";
@@ -95,7 +102,7 @@ interface PersonStep {
   readonly pin?: string;
 }
 
-const lists: ReadonlySet<string> = new Set(["groups", "activities", "logins"]);
+const lists: ReadonlySet<string> = new Set([...fieldsOfKind("units"), "logins"]);
 
 export class PeopleImporter {
   readonly #deps: ImporterDeps;
@@ -272,19 +279,7 @@ export class PeopleImporter {
 
   /** Adds the user of a row. false: they were added in another way since the list was read. */
   async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
-    const {
-      login,
-      name,
-      email,
-      department,
-      groups,
-      limited = true,
-      site,
-      activities,
-      homeFolder,
-      comment,
-      asksActivity,
-    } = row;
+    const { login, name, limited = true } = row;
     const made = await this.#deps.accounting.propose({
       name: "add-user",
       by,
@@ -292,8 +287,7 @@ export class PeopleImporter {
       login,
       limited,
       displayName: name ?? login,
-      ...defined({ department, groups, email, site, activities, homeFolder, comment }),
-      ...(asksActivity ? { asksActivity } : {}),
+      ...pickFields(row, personFieldNames),
     });
     if (isRefusal(made)) return false;
     const { logins, release } = row;
@@ -344,7 +338,7 @@ export class PeopleImporter {
     if (isNow(before)) return undefined;
     if (!isNow(after)) return false;
     const none = (key: string): string | boolean | readonly string[] =>
-      lists.has(key) ? [] : key === "asksActivity" ? false : "";
+      isPersonField(key) ? emptyValue(key) : lists.has(key) ? [] : "";
     const change = Object.fromEntries(
       (Object.keys(after) as (keyof ProfilePart)[]).map((key) => [key, before[key] ?? none(key)]),
     );

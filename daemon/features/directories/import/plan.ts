@@ -2,6 +2,13 @@
 import { defined } from "../../../domain/defined.ts";
 import { isLogin, loginOf } from "../../../domain/login.ts";
 import type { ReleaseMode, User } from "../../../domain/user.ts";
+import {
+  fieldsOfKind,
+  mapFields,
+  personFields,
+  type PersonProfile,
+  textFields,
+} from "../../../domain/person-fields.ts";
 import { isPin, isSpoiltNumber, isTotal, listedAmount, listedAnswer } from "../../../runtime/sheets/cells.ts";
 import type { ImportField, ImportedList } from "./columns.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
@@ -13,21 +20,13 @@ import {
 } from "../../../runtime/sheets/table.ts";
 
 /** Fields of a user in a row; an empty cell changes nothing. */
-export interface PersonRow {
+export interface PersonRow extends PersonProfile {
   readonly row: number;
   readonly login: string;
   readonly name?: string;
-  readonly email?: string;
-  readonly department?: string;
-  readonly groups?: readonly string[];
   readonly limited?: boolean;
-  readonly site?: string;
-  readonly activities?: readonly string[];
-  readonly homeFolder?: string;
-  readonly comment?: string;
   /** Further logins of the person. */
   readonly logins?: readonly string[];
-  readonly asksActivity?: boolean;
   readonly release?: ReleaseMode;
   readonly cards: readonly string[];
   readonly code?: string;
@@ -123,9 +122,10 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
   const login = loginOf(one("login") ?? "");
   if (login === "") return wrong("no-login");
   if (!isLogin(login)) return wrong("bad-login", login);
-  const long = cells.find((cell) => cell.length > longestText);
+  const texts = mapFields(textFields, one);
+  const long = cells.find((cell) => cell.length > longestText) ?? findTooLong(texts);
   if (long !== undefined) return wrong("too-long", `${long.slice(0, 40)}…`);
-  const email = one("email");
+  const { email } = texts;
   if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return wrong("bad-email", email);
   const cards = all("card").map((card) => card.replace(/\s+/g, ""));
   const spoilt = cards.find(isSpoiltNumber);
@@ -152,7 +152,6 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
     .filter((each) => each !== login);
   const badLogin = logins.find((each) => !isLogin(each));
   if (badLogin !== undefined) return wrong("bad-login", badLogin);
-  const department = one("department");
   const limited = one("limited");
   const asksActivity = one("asksActivity");
   const release = one("release");
@@ -165,20 +164,23 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
     login,
     cards,
     ...(name === "" ? {} : { name }),
-    ...defined({ email, department }),
+    ...defined(texts),
     ...(groups.length === 0 ? {} : { groups }),
     ...(activities.length === 0 ? {} : { activities }),
-    ...Object.fromEntries(
-      (["site", "homeFolder", "comment"] as const).flatMap((field) =>
-        one(field) === undefined ? [] : [[field, one(field)]],
-      ),
-    ),
     ...(limited === undefined ? {} : { limited: listedAnswer(limited) === true }),
     ...(logins.length === 0 ? {} : { logins }),
     ...(asksActivity === undefined ? {} : { asksActivity: listedAnswer(asksActivity) === true }),
     ...(release === undefined ? {} : { release: releaseOf(release) }),
     ...defined({ code, pin, credit }),
   };
+}
+
+/** Finds a text that is longer than its field allows. */
+function findTooLong(
+  texts: Readonly<Record<(typeof textFields)[number], string | undefined>>,
+): string | undefined {
+  const field = textFields.find((name) => (texts[name]?.length ?? 0) > personFields[name].maxLength);
+  return field && texts[field];
 }
 
 const releaseOf = (cell: string): ReleaseMode =>
@@ -206,16 +208,18 @@ function taken({ row, login, cards, code }: PersonRow, people: KnownPeople): Ref
 }
 
 function isChange(user: User, to: PersonRow, people: KnownPeople): boolean {
-  const differs = (
-    ["name", "email", "department", "limited", "site", "homeFolder", "comment", "release"] as const
-  ).some((key) => to[key] !== undefined && to[key] !== user[key]);
-  const groups = (["groups", "activities", "logins"] as const).some(
+  const differs = (["name", "limited", "release", ...textFields] as const).some(
+    (key) => to[key] !== undefined && to[key] !== user[key],
+  );
+  const groups = ([...fieldsOfKind("units"), "logins"] as const).some(
     (key) => to[key] !== undefined && to[key].join() !== (user[key] ?? []).join(),
   );
   const ways =
     to.cards.some((card) => people.byCard(card) !== user.id) ||
     (to.code !== undefined && people.byCode(to.code) !== user.id);
   const isFirstPin = to.pin !== undefined && user.pin === undefined;
-  const asks = to.asksActivity !== undefined && to.asksActivity !== (user.asksActivity ?? false);
+  const asks = fieldsOfKind("switch").some(
+    (key) => to[key] !== undefined && to[key] !== (user[key] ?? false),
+  );
   return differs || groups || ways || asks || isFirstPin;
 }

@@ -1,7 +1,8 @@
 // Sources of people: directories and lists, tried, read and watched.
 import { z } from "zod";
 import { namePattern, type SourceName } from "../../../domain/ids.ts";
-import { directoryOptions, mappedFields, presets } from "../sources/directory-options.ts";
+import { directoryPresets } from "../../../domain/person-fields.ts";
+import { directoryOptions, mappedFields } from "../sources/directory-options.ts";
 import { listOptions } from "../sources/list-options.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
 import { done, text, time, version } from "../../../http/schemas/shapes.ts";
@@ -160,7 +161,7 @@ export const sourceRoutes = defineRoutes({
       presets: z
         .array(
           z.object({
-            name: z.enum(presets),
+            name: z.enum(directoryPresets),
             filter: z.string(),
             attributes: z.record(z.enum(mappedFields), z.string()),
           }),

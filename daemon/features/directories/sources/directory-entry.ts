@@ -2,6 +2,7 @@
 import type { Entry } from "ldapts";
 import { momentOf } from "../../../runtime/clock.ts";
 import type { SyncedFields } from "../../../domain/source.ts";
+import { textFields } from "../../../domain/person-fields.ts";
 import { attributesOf, type DirectoryOptions, type MappedField, unitOfEntry } from "./directory-options.ts";
 import { guidText } from "./person-id.ts";
 import type { FoundPerson } from "./source-person.ts";
@@ -19,7 +20,7 @@ export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupsOf
   const [id = "", login = ""] = [values("id")[0], values("login")[0]];
   const fields: SyncedFields = {
     ...Object.fromEntries(
-      (["name", "email", "department", "site", "homeFolder", "comment"] as const)
+      (["name", ...textFields] as const)
         .filter(gives)
         .map((field) => [field, values(field)[0] ?? (field === "name" ? login : "")]),
     ),

@@ -1,5 +1,14 @@
 // Options of a directory: how it is reached, whom it is asked for, and the attributes that hold the fields of a person. Pure.
 import { z } from "zod";
+import {
+  type DirectoryPreset,
+  directoryPresets,
+  fieldsOfKind,
+  freeTextFields,
+  mapFields,
+  personFields,
+  textFields,
+} from "../../../domain/person-fields.ts";
 
 const text = (most: number) => z.string().trim().max(most);
 /** Names of attributes with commas between. The first that has a value gives a field; lists take the values of all. */
@@ -14,14 +23,9 @@ export const mappedFields = [
   "id",
   "login",
   "name",
-  "email",
-  "department",
-  "site",
-  "groups",
-  "activities",
+  ...fieldsOfKind("email", "unit", "units"),
   "cards",
-  "homeFolder",
-  "comment",
+  ...freeTextFields,
   "endsAt",
   "disabled",
 ] as const;
@@ -29,9 +33,6 @@ export type MappedField = (typeof mappedFields)[number];
 
 /** Name for the organisational unit that holds an entry, in place of an attribute. */
 export const unitOfEntry = "dn:ou";
-
-export const presets = ["active-directory", "openldap", "supann"] as const;
-export type Preset = (typeof presets)[number];
 
 const time = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
@@ -63,7 +64,7 @@ export const directoryOptions = z.strictObject({
   base: text(1000),
   /** People among the entries. Absent: as the preset has it. */
   filter: text(4000).exactOptional(),
-  preset: z.enum(presets),
+  preset: z.enum(directoryPresets),
   /** Attributes by field, where they are others than the preset's. Empty: the directory does not give the field. */
   attributes: z.partialRecord(z.enum(mappedFields), attributes).default({}),
   /** Place of the groups. Absent: `base`. */
@@ -79,27 +80,19 @@ interface PresetValues {
   readonly attributes: Readonly<Record<MappedField, string>>;
 }
 
-const common = {
-  name: "displayName,cn",
-  email: "mail",
-  site: "",
-  groups: "",
-  activities: "",
-  cards: "",
-  comment: "",
-  disabled: "",
-} as const;
+const common = { name: "displayName,cn", cards: "", disabled: "" } as const;
 
-export const presetValues: Readonly<Record<Preset, PresetValues>> = {
+const profileAttributes = (preset: DirectoryPreset) =>
+  mapFields([...textFields, ...fieldsOfKind("units")], (name) => personFields[name].attributes[preset]);
+
+export const presetValues: Readonly<Record<DirectoryPreset, PresetValues>> = {
   "active-directory": {
     filter: "(&(objectCategory=person)(objectClass=user))",
     attributes: {
       ...common,
       id: "objectGUID",
       login: "sAMAccountName",
-      department: `department,${unitOfEntry}`,
-      groups: "memberOf",
-      homeFolder: "homeDirectory",
+      ...profileAttributes("active-directory"),
       endsAt: "accountExpires",
       disabled: "userAccountControl",
     },
@@ -110,9 +103,7 @@ export const presetValues: Readonly<Record<Preset, PresetValues>> = {
       ...common,
       id: "entryUUID",
       login: "uid",
-      department: "departmentNumber,ou",
-      groups: "member",
-      homeFolder: "homeDirectory",
+      ...profileAttributes("openldap"),
       endsAt: "",
     },
   },
@@ -122,10 +113,8 @@ export const presetValues: Readonly<Record<Preset, PresetValues>> = {
       ...common,
       id: "entryUUID",
       login: "uid",
-      department: "supannEntiteAffectationPrincipale",
-      groups: "eduPersonPrimaryAffiliation",
+      ...profileAttributes("supann"),
       cards: "supannCMSIdEtiquette,supannCMSId",
-      homeFolder: "homeDirectory",
       endsAt: "schacExpiryDate",
     },
   },

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { SyncedFields } from "../../../domain/source.ts";
+import { fieldsOfKind, textFields } from "../../../domain/person-fields.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
 import { listedAmount, listedAnswer } from "../../../runtime/sheets/cells.ts";
@@ -104,13 +105,11 @@ function personOfRow({ columns }: Pick<ImportedList, "columns">, { row, cells }:
   const name = one("name") || [one("firstName"), one("lastName")].filter((part) => part !== "").join(" ");
   const fields: SyncedFields = {
     ...(has("name") || has("firstName") || has("lastName") ? { name: name || login } : {}),
+    ...Object.fromEntries(textFields.filter(has).map((field) => [field, one(field)])),
     ...Object.fromEntries(
-      (["email", "department", "site", "homeFolder", "comment"] as const)
+      fieldsOfKind("units")
         .filter(has)
-        .map((field) => [field, one(field)]),
-    ),
-    ...Object.fromEntries(
-      (["groups", "activities"] as const).filter(has).map((field) => [field, several(field)]),
+        .map((field) => [field, several(field)]),
     ),
     ...defined({ limited: listedAnswer(one("limited")), asksActivity: listedAnswer(one("asksActivity")) }),
   };

@@ -2,6 +2,7 @@
 import { isLogin, loginOf } from "../../../domain/login.ts";
 import type { Money } from "../../../domain/money.ts";
 import type { SyncedFields } from "../../../domain/source.ts";
+import { personFields, textFields } from "../../../domain/person-fields.ts";
 import { isPin, isSpoiltNumber } from "../../../runtime/sheets/cells.ts";
 import type { RowProblem } from "../import/plan.ts";
 
@@ -39,6 +40,12 @@ const longestGroup = 64;
 const mostGroups = 50;
 const shownOf = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
+/** The limit of every text from a source, or the field's own where that is lower. */
+function maxLengthOf(field: string): number {
+  const name = textFields.find((each) => each === field);
+  return name ? Math.min(longestText, personFields[name].maxLength) : longestText;
+}
+
 /** One line without control characters: names are shown on terminals and printed on slips. */
 const clean = (text: string): string => text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
 
@@ -57,7 +64,7 @@ export function checkPerson(found: FoundPerson): CheckedPerson {
   const fields: Record<string, unknown> = {};
   for (const [field, value] of Object.entries(rest)) {
     const text = typeof value === "string" ? clean(value) : value;
-    if (typeof text === "string" && text.length > longestText) tell("too-long", text);
+    if (typeof text === "string" && text.length > maxLengthOf(field)) tell("too-long", text);
     else fields[field] = text;
   }
   if (email !== undefined && email !== "" && !(email.length <= 254 && /^[^\s@]+@[^\s@]+$/.test(email)))

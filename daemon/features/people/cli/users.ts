@@ -6,6 +6,7 @@ import type { UserView } from "../routes/users.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
 import { timelineStates } from "../../../domain/ledger.ts";
 import { roles } from "../../../domain/user.ts";
+import { freeTextFields } from "../../../domain/person-fields.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { listed } from "../../../cli/input.ts";
@@ -14,6 +15,7 @@ import { narrowed, narrowing } from "../../../cli/narrowing.ts";
 import { facts, table } from "../../../cli/table.ts";
 import { untilOf } from "../../../cli/until.ts";
 import { login } from "../../../cli/arguments.ts";
+import { addFieldOptions, readFieldOptions } from "./person-fields.ts";
 
 /** People asked for at once by `user list`: the box's own limit. */
 const pageOfUsers = 1000;
@@ -236,53 +238,28 @@ function told(context: Context, entries: readonly TimelineEntry[]): string[] {
   );
 }
 
-const profile = <T>(y: Argv<T>, language: Language) =>
-  y
+function profile<T>(y: Argv<T>, language: Language) {
+  const named = y
     .option("name", { type: "string", requiresArg: true, describe: say(language, "cli.option.name") })
     .option("limited", { type: "boolean", describe: say(language, "cli.option.limited") })
-    .option("unlimited", { type: "boolean", describe: say(language, "cli.option.unlimited") })
-    .option("department", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.department"),
-    })
-    .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.groups") })
-    .option("email", { type: "string", requiresArg: true, describe: say(language, "cli.option.email") })
-    .option("comment", { type: "string", requiresArg: true, describe: say(language, "cli.option.comment") })
-    .option("home-folder", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.home-folder"),
-    })
-    .option("activities", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.activities"),
-    })
-    .option("asks-activity", { type: "boolean", describe: say(language, "cli.option.asks-activity") })
-    .option("site", { type: "string", requiresArg: true, describe: say(language, "cli.option.site") })
-    .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") });
+    .option("unlimited", { type: "boolean", describe: say(language, "cli.option.unlimited") });
+  return addFieldOptions(named, language).option("until", {
+    type: "string",
+    requiresArg: true,
+    describe: say(language, "cli.option.until"),
+  });
+}
 
-interface ProfileOptions extends Partial<Record<TextOption, string | undefined>> {
-  readonly "home-folder"?: string | undefined;
-  readonly "asks-activity"?: boolean | undefined;
+interface ProfileOptions {
+  readonly name?: string | undefined;
   readonly until?: string | undefined;
 }
 
-type TextOption = "name" | "department" | "groups" | "email" | "comment" | "activities" | "site";
-
 /** An empty text takes a field away; `--until ""`: no end. */
 const profileOf = (context: Context, args: ProfileOptions) => ({
+  ...readFieldOptions(args),
   ...defined({
     name: args.name,
-    department: args.department,
-    email: args.email,
-    comment: args.comment,
-    site: args.site,
-    homeFolder: args["home-folder"],
-    asksActivity: args["asks-activity"],
-    groups: args.groups === undefined ? undefined : listed(args.groups),
-    activities: args.activities === undefined ? undefined : listed(args.activities),
     endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until),
   }),
 });
@@ -345,8 +322,7 @@ function shown(context: Context, user: UserView): string[] {
     fact(say(language, "thing.site"), user.site),
     fact(say(language, "admin.page.activities"), user.activities?.join(", ")),
     fact(say(language, "admin.account.logins"), user.logins?.join(", ")),
-    fact(say(language, "admin.account.homeFolder"), user.homeFolder),
-    fact(say(language, "admin.account.comment"), user.comment),
+    ...freeTextFields.map((name) => fact(say(language, `admin.account.${name}`), user[name])),
     fact(
       say(language, "admin.account.endsAt"),
       user.endsAt === undefined ? undefined : context.date(user.endsAt),

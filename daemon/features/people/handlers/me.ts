@@ -5,6 +5,7 @@ import type { Printer, Queue } from "../../../domain/printing.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
 import type { User } from "../../../domain/user.ts";
+import { ownFields, pickFields } from "../../../domain/person-fields.ts";
 import { giveCode } from "../codes.ts";
 import type { MeView, MyPrinterView, myRoutes } from "../routes/me.ts";
 import { creditParts } from "../../credit/credit-parts.ts";
@@ -102,7 +103,9 @@ function meView(deps: PeopleContext, user: User): MeView {
     release,
     titlesHidden: user.titlesHidden ?? false,
     moreTime: user.moreTime ?? false,
-    ...defined({ department, email: user.email, language }),
+    ...defined({ department }),
+    ...pickFields(user, ownFields),
+    ...defined({ language }),
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,

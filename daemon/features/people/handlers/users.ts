@@ -5,6 +5,7 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type UnitKind, unitKinds } from "../../../domain/unit.ts";
 import type { PersonSource, RoleScope, User } from "../../../domain/user.ts";
+import { personFieldNames, pickFields } from "../../../domain/person-fields.ts";
 import { closePerson } from "../closing.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { Outcome } from "../../../state/commands.ts";
@@ -205,19 +206,15 @@ const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["sco
   ...(departments ? { departments: [...departments] } : {}),
 });
 
-/** Fields beside the name and the groups, those that the person has. */
-function profileView({ accounting }: PeopleContext, user: User): Partial<UserView> {
-  const { comment, homeFolder, logins, activities, asksActivity, site, kind, endsAt, leavingSince, sources } =
-    user;
+/** Optional fields outside the table of the profile, those that the person has. */
+function optionalFieldsView({ accounting }: PeopleContext, user: User): Partial<UserView> {
+  const { logins, kind, endsAt, leavingSince, sources } = user;
   const sourceOf = ({ name, fields }: PersonSource) => {
     const source = accounting.ask({ name: "source", source: name });
     return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
   };
   return {
-    ...defined({ comment, homeFolder }),
     ...(logins === undefined ? {} : { logins: [...logins] }),
-    ...(activities === undefined ? {} : { activities: [...activities] }),
-    ...defined({ asksActivity, site }),
     ...(kind === "guest" ? { guest: true as const } : {}),
     ...defined({ endsAt, leavingSince }),
     ...(sources === undefined ? {} : { sources: sources.flatMap(sourceOf) }),
@@ -236,11 +233,10 @@ export function userView(deps: PeopleContext, user: User): UserView {
     titlesHidden: user.titlesHidden ?? false,
     moreTime: user.moreTime ?? false,
     roles: [...(user.roles ?? [])],
+    ...pickFields(user, personFieldNames),
     groups: [...(user.groups ?? [])],
-    ...defined({ department: user.department, site: user.site }),
     ...(user.scope === undefined ? {} : { scope: scopeView(user.scope) }),
-    ...defined({ email: user.email }),
-    ...profileView(deps, user),
+    ...optionalFieldsView(deps, user),
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,

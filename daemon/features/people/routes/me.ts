@@ -2,7 +2,9 @@
 import { z } from "zod";
 import { creditParts } from "../../credit/routes/grants.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { digits, done, email, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { digits, done, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { ownFields } from "../../../domain/person-fields.ts";
+import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const password = z.string().min(8).max(256);
 
@@ -22,7 +24,7 @@ export const meView = z
     login: z.string(),
     name: z.string(),
     department: z.string().exactOptional(),
-    email: z.string().exactOptional(),
+    ...fieldViews(ownFields),
     limited: z.boolean(),
     release: z.enum(["default", "manual", "automatic"]),
     /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
@@ -87,7 +89,7 @@ export const myRoutes = defineRoutes({
       titlesHidden: z.boolean().exactOptional(),
       moreTime: z.boolean().exactOptional(),
       language: z.enum(["fr", "en"]).exactOptional(),
-      email: email.exactOptional(),
+      ...fieldInputs(ownFields),
     }),
     answer: meView,
   },

@@ -1,6 +1,7 @@
 // Users and their credentials.
 import { z } from "zod";
 import { roles as roleNames } from "../../../domain/user.ts";
+import { personFieldNames } from "../../../domain/person-fields.ts";
 import { peopleColumns } from "../../../state/people-index.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { creditParts } from "../../credit/routes/grants.ts";
@@ -12,8 +13,6 @@ import {
   cardView,
   digits,
   done,
-  email,
-  groupNames,
   login,
   moneyOut,
   queueName,
@@ -23,6 +22,7 @@ import {
   version,
   yes,
 } from "../../../http/schemas/shapes.ts";
+import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const release = z.enum(["default", "manual", "automatic"]);
 const roles = z.array(z.enum(roleNames));
@@ -37,23 +37,16 @@ export const userView = z
     login: z.string(),
     name: z.string(),
     limited: z.boolean(),
-    department: z.string().exactOptional(),
+    ...fieldViews(personFieldNames),
     groups: z.array(z.string()),
-    email: z.string().exactOptional(),
     release,
     /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),
     roles,
     scope: scope.exactOptional(),
-    comment: z.string().exactOptional(),
-    homeFolder: z.string().exactOptional(),
     /** Further logins that lead to this person. */
     logins: z.array(z.string()).exactOptional(),
-    activities: z.array(z.string()).exactOptional(),
-    /** Is asked for the activity of each job. */
-    asksActivity: z.boolean().exactOptional(),
-    site: z.string().exactOptional(),
     guest: z.literal(true).exactOptional(),
     /** End of the account. */
     endsAt: time.exactOptional(),
@@ -80,17 +73,9 @@ export const userView = z
   .meta({ id: "User" });
 export type UserView = z.output<typeof userView>;
 
-/** Fields beside the name and the groups. An empty text or list takes one away. */
-const profile = {
-  comment: z.string().trim().max(1_000).exactOptional(),
-  homeFolder: z.string().trim().max(400).exactOptional(),
-  /** Activities, projects or cost centres for which this person may print. */
-  activities: groupNames.exactOptional(),
-  asksActivity: z.boolean().exactOptional(),
-  site: z.string().trim().max(200).exactOptional(),
-  /** ms since 1970; 0: no end. */
-  endsAt: time.min(0).exactOptional(),
-};
+const { email, department, groups, ...otherFields } = fieldInputs(personFieldNames);
+/** ms since 1970; 0: no end. */
+const endsAt = time.min(0).exactOptional();
 
 const params = z.object({ login: typedLogin });
 
@@ -108,10 +93,10 @@ export const userRoutes = defineRoutes({
       name: text.exactOptional(),
       limited: z.boolean().default(true),
       department: text.exactOptional(),
-      groups: groupNames.exactOptional(),
-      /** Mail address; the user is known by it, too, if it is theirs alone. */
-      email: email.exactOptional(),
-      ...profile,
+      groups,
+      email,
+      ...otherFields,
+      endsAt,
     }),
     answer: userView,
   },
@@ -158,18 +143,17 @@ export const userRoutes = defineRoutes({
     params,
     body: z.strictObject({
       name: text.exactOptional(),
-      email: email.exactOptional(),
+      email,
       limited: z.boolean().exactOptional(),
-      /** Empty: none any more. */
-      department: z.string().trim().max(200).exactOptional(),
-      /** All of them; what people pay goes by these. */
-      groups: groupNames.exactOptional(),
+      department,
+      groups,
       release: release.exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
       moreTime: z.boolean().exactOptional(),
       /** Further logins that lead to this person, all of them. */
       logins: z.array(login).max(10).exactOptional(),
-      ...profile,
+      ...otherFields,
+      endsAt,
       /** Roles; an empty list takes every right away. */
       roles: roles.max(roleNames.length).exactOptional(),
       scope: scope.exactOptional(),

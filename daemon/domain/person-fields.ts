@@ -1,0 +1,191 @@
+// The fields of a person's profile. The record, the API, the command line, imports, directories and forms follow this table. PURE.
+
+/** Kinds of directory whose usual attributes are known. */
+export const directoryPresets = ["active-directory", "openldap", "supann"] as const;
+export type DirectoryPreset = (typeof directoryPresets)[number];
+
+/** What a field of each kind holds. An empty text, an empty list and `false` are stored as no field at all. */
+interface ValueOfKind {
+  /** Free text on one line. */
+  line: string;
+  /** Free text of several lines. */
+  paragraph: string;
+  email: string;
+  /** The name of a department or site. */
+  unit: string;
+  /** The names of groups or activities. */
+  units: readonly string[];
+  switch: boolean;
+}
+type FieldKind = keyof ValueOfKind;
+
+interface FieldRules {
+  /** The feature level from which the field may be written (`daemon/state/levels.ts`). */
+  readonly level: number;
+  /** `person`: people may also change it themselves, in the portal. That is for texts only. */
+  readonly changedBy: "operator" | "person";
+  /** The option of `quoin user add` and `quoin user change`. */
+  readonly flag: string;
+  /** Column heads that mean this field in a list: in lower case without accents or signs, with spaces between the heads. */
+  readonly heads: string;
+  /**
+   * The attributes that each kind of directory is asked for by default, with commas between; empty: none; `dn:ou`: the entry's organisational
+   * unit. `never`: directories cannot give the field.
+   */
+  readonly attributes: Readonly<Record<DirectoryPreset, string>> | "never";
+}
+
+export type PersonField = FieldRules &
+  (
+    | { readonly kind: "line" | "paragraph" | "email" | "unit"; readonly maxLength: number }
+    | { readonly kind: "units" | "switch"; readonly changedBy: "operator" }
+  );
+
+/**
+ * In the order of the command line's options. The login, name, cards, secrets, roles, credit limit and end date have rules of their own and
+ * are declared in `User`.
+ */
+export const personFields = {
+  department: {
+    kind: "unit",
+    maxLength: 200,
+    level: 1,
+    changedBy: "operator",
+    flag: "department",
+    heads: "departement department service classe class division bureau",
+    attributes: {
+      "active-directory": "department,dn:ou",
+      openldap: "departmentNumber,ou",
+      supann: "supannEntiteAffectationPrincipale",
+    },
+  },
+  /** Student, staff, visitor: prices depend on these. */
+  groups: {
+    kind: "units",
+    level: 1,
+    changedBy: "operator",
+    flag: "groups",
+    heads: "groupe groupes group groups profil statut categorie",
+    attributes: { "active-directory": "memberOf", openldap: "member", supann: "eduPersonPrimaryAffiliation" },
+  },
+  /** The person is also known by this address, if nobody else has it. */
+  email: {
+    kind: "email",
+    maxLength: 254,
+    level: 1,
+    changedBy: "person",
+    flag: "email",
+    heads: "email mail courriel adresseemail adressemail adresseelectronique emailaddress",
+    attributes: { "active-directory": "mail", openldap: "mail", supann: "mail" },
+  },
+  comment: {
+    kind: "paragraph",
+    maxLength: 1_000,
+    level: 2,
+    changedBy: "operator",
+    flag: "comment",
+    heads: "commentaire commentaires comment comments remarque remarques notes",
+    attributes: { "active-directory": "", openldap: "", supann: "" },
+  },
+  homeFolder: {
+    kind: "line",
+    maxLength: 400,
+    level: 2,
+    changedBy: "operator",
+    flag: "home-folder",
+    heads: "dossierpersonnel repertoirepersonnel homefolder homedirectory homedir",
+    attributes: { "active-directory": "homeDirectory", openldap: "homeDirectory", supann: "homeDirectory" },
+  },
+  /** Activities, projects or cost centres that the person may print for; `*`: all of them. */
+  activities: {
+    kind: "units",
+    level: 2,
+    changedBy: "operator",
+    flag: "activities",
+    heads: "activite activites activity activities projet projets project centredecout costcentre costcenter",
+    attributes: { "active-directory": "", openldap: "", supann: "" },
+  },
+  /** The person is asked for the activity of each job. */
+  asksActivity: {
+    kind: "switch",
+    level: 2,
+    changedBy: "operator",
+    flag: "asks-activity",
+    heads: "avecgestiondactivites gestiondactivites asksactivity",
+    attributes: "never",
+  },
+  site: {
+    kind: "unit",
+    maxLength: 200,
+    level: 2,
+    changedBy: "operator",
+    flag: "site",
+    heads: "site campus etablissement school",
+    attributes: { "active-directory": "", openldap: "", supann: "" },
+  },
+} as const satisfies Readonly<Record<string, PersonField>>;
+
+type Table = typeof personFields;
+export type PersonFieldName = keyof Table;
+export type PersonValue<Name extends PersonFieldName> = ValueOfKind[Table[Name]["kind"]];
+/** The table's fields, as a record or a command holds them. */
+export type PersonProfile = { readonly [Name in keyof Table]?: PersonValue<Name> };
+
+/** Names of the fields whose entry in the table matches `Entry`. */
+export type FieldWith<Entry> = {
+  [Name in PersonFieldName]: Table[Name] extends Entry ? Name : never;
+}[PersonFieldName];
+
+export const personFieldNames = Object.keys(personFields) as readonly PersonFieldName[];
+
+export const isPersonField = (name: string): name is PersonFieldName => Object.hasOwn(personFields, name);
+
+/** Lists the fields of the first kind, then those of the second, and so on. */
+export const fieldsOfKind = <Kind extends FieldKind>(
+  ...kinds: readonly Kind[]
+): readonly FieldWith<{ kind: Kind }>[] =>
+  kinds.flatMap((kind) =>
+    personFieldNames.filter((name): name is FieldWith<{ kind: Kind }> => personFields[name].kind === kind),
+  );
+
+/** Fields that are only stored and shown. Forms and lists show them together, paragraphs last. */
+export const freeTextFields = fieldsOfKind("line", "paragraph");
+
+/** Fields that hold one text. A source's hash of a person depends on their order: in another, every person is written once more. */
+export const textFields = fieldsOfKind("email", "unit", "line", "paragraph");
+
+export type OwnField = FieldWith<{ changedBy: "person" }>;
+/** Fields that people may change themselves. */
+export const ownFields = personFieldNames.filter(
+  (name): name is OwnField => personFields[name].changedBy === "person",
+);
+
+/** Builds an object with one value for each of these fields. */
+export const mapFields = <Name extends string, Value>(
+  names: readonly Name[],
+  toValue: (name: Name) => Value,
+): Record<Name, Value> =>
+  Object.fromEntries(names.map((name) => [name, toValue(name)])) as Record<Name, Value>;
+
+/** Copies those of the named fields that a record or a command has. */
+export const pickFields = <Name extends PersonFieldName>(
+  profile: PersonProfile,
+  names: readonly Name[],
+): Pick<PersonProfile, Name> =>
+  Object.fromEntries(
+    names.filter((name) => profile[name] !== undefined).map((name) => [name, profile[name]]),
+  ) as Pick<PersonProfile, Name>;
+
+/** The value that removes a field. */
+export function emptyValue(name: PersonFieldName): PersonValue<PersonFieldName> {
+  const { kind } = personFields[name];
+  if (kind === "units") return [];
+  return kind === "switch" ? false : "";
+}
+
+/** The lowest feature level at which all of these fields may be written. */
+export const requiredLevel = (profile: PersonProfile): number =>
+  Math.max(
+    1,
+    ...personFieldNames.map((name) => (profile[name] === undefined ? 1 : personFields[name].level)),
+  );

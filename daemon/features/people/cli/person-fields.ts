@@ -1,0 +1,33 @@
+// Options for a person's profile fields, derived from their table.
+import type { Argv } from "yargs";
+import { listed } from "../../../cli/input.ts";
+import { defined } from "../../../domain/defined.ts";
+import {
+  mapFields,
+  personFieldNames,
+  personFields,
+  type PersonProfile,
+} from "../../../domain/person-fields.ts";
+import { type Language, say } from "../../../words/index.ts";
+
+/** Adds one option for each field to a command. */
+export function addFieldOptions<T>(command: Argv<T>, language: Language): Argv<T> {
+  for (const { kind, flag } of Object.values(personFields)) {
+    const describe = say(language, `cli.option.${flag}`);
+    command.option(
+      flag,
+      kind === "switch" ? { type: "boolean", describe } : { type: "string", requiresArg: true, describe },
+    );
+  }
+  return command;
+}
+
+/** Reads the fields whose options were given. */
+export function readFieldOptions(args: object): PersonProfile {
+  const values = mapFields(personFieldNames, (name) => {
+    const { kind, flag } = personFields[name];
+    const value: unknown = Reflect.get(args, flag);
+    return kind === "units" && value !== undefined ? listed(value as string) : value;
+  });
+  return defined(values) as PersonProfile;
+}

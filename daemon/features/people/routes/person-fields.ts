@@ -1,0 +1,42 @@
+// Schemas of a person's profile fields, derived from their table.
+import { z } from "zod";
+import {
+  mapFields,
+  type PersonField,
+  type PersonFieldName,
+  personFields,
+  type PersonValue,
+} from "../../../domain/person-fields.ts";
+import { email, groupNames } from "../../../http/schemas/shapes.ts";
+
+type Schemas<Names extends PersonFieldName> = {
+  [Name in Names]: z.ZodExactOptional<z.ZodType<PersonValue<Name>, PersonValue<Name>>>;
+};
+
+/** Schemas of these fields in a request. An empty text or list removes the field. */
+export const fieldInputs = <Name extends PersonFieldName>(names: readonly Name[]): Schemas<Name> =>
+  mapFields(names, (name) => inputSchema(personFields[name]).exactOptional()) as Schemas<Name>;
+
+/** Schemas of these fields in a response. */
+export const fieldViews = <Name extends PersonFieldName>(names: readonly Name[]): Schemas<Name> =>
+  mapFields(names, (name) => viewSchema(personFields[name]).exactOptional()) as Schemas<Name>;
+
+function inputSchema(field: PersonField): z.ZodType {
+  switch (field.kind) {
+    case "line":
+    case "paragraph":
+    case "unit":
+      return z.string().trim().max(field.maxLength);
+    case "email":
+      return email;
+    case "units":
+      return groupNames;
+    case "switch":
+      return z.boolean();
+  }
+}
+
+function viewSchema({ kind }: PersonField): z.ZodType {
+  if (kind === "units") return z.array(z.string());
+  return kind === "switch" ? z.boolean() : z.string();
+}
