@@ -13,21 +13,21 @@ import {
   type RunCommand,
   Usage,
 } from "./context.ts";
-import { backupCommands } from "../features/backup/cli/backups.ts";
+import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
 import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../features/system/cli.ts";
-import { clusterCommands } from "../features/cluster/cli/cluster.ts";
+import { clusterCommands } from "../features/cluster/cli.ts";
 import { certificateCommand } from "../features/network/cli.ts";
 import { credentialCommands } from "../features/people/cli/credentials.ts";
 import { delegationCommands } from "../features/jobs/cli/delegations.ts";
 import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
 import { guestCommands } from "../features/people/cli/guests.ts";
 import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
-import { integrationCommands } from "../features/integrations/cli/integrations.ts";
+import { jobFieldCommand } from "../features/jobs/cli/job-fields.ts";
+import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
 import { jobCommands } from "../features/jobs/cli/jobs.ts";
 import { quotaCommands, rightCommands, ruleCommands } from "../features/limits/cli.ts";
-import { copierCommands } from "../features/copiers/cli/copiers.ts";
+import { copierCommands } from "../features/copiers/cli.ts";
 import { scanCommands } from "../features/scans/cli/scans.ts";
-import { nightlyBackupCommand } from "../features/backup/cli/nightly-backup.ts";
 import { orderCommands } from "../features/print-room/cli.ts";
 import { withParsing } from "./parsing.ts";
 import {
@@ -40,12 +40,12 @@ import {
   transferCommand,
 } from "../features/credit/cli.ts";
 import { paymentCommands } from "../features/payments/cli.ts";
-import { privacyCommands } from "../features/privacy/cli/privacy.ts";
+import { privacyCommands } from "../features/privacy/cli.ts";
 import { priceCommands } from "../features/printers/cli/prices.ts";
 import { printerCommands } from "../features/printers/cli/printers.ts";
 import { printServerCommands } from "../features/print-servers/cli/print-servers.ts";
 import { queueCommands } from "../features/printers/cli/queues.ts";
-import { reportCommand } from "../features/reports/cli/reports.ts";
+import { reportCommand } from "../features/reports/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";
 import { UnknownCertificate } from "./secure-connection.ts";
@@ -87,7 +87,10 @@ const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[]
   readerCommands,
   scanCommands,
   displayCommand,
-  integrationCommands,
+  apiKeyCommand,
+  webhookCommand,
+  jobFieldCommand,
+  approvalCommand,
   ledgerCommands,
   reportCommand,
   statusCommand,

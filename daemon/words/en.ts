@@ -5,12 +5,11 @@ import { personFieldWords } from "../features/people/words/person-fields.en.ts";
 import { acts } from "../features/jobs/words/acts.en.ts";
 import { adding } from "../features/printers/words/adding.en.ts";
 import { admin } from "./en/admin.ts";
-import { api } from "../features/integrations/words/api.en.ts";
-import { boxes } from "../features/cluster/words/boxes.en.ts";
+import { words as integrations } from "../features/integrations/words.en.ts";
+import { words as cluster } from "../features/cluster/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { cli } from "./en/cli.ts";
 import { clouds } from "../features/jobs/words/clouds.en.ts";
-import { cluster } from "../features/cluster/words/cluster.en.ts";
 import { vouchers } from "../features/vouchers/words.en.ts";
 import { words as tills } from "../features/tills/words.en.ts";
 import { discovery } from "../features/printers/words/discovery.en.ts";
@@ -20,18 +19,16 @@ import { events } from "./en/events.ts";
 import { help } from "./en/help.ts";
 import { find } from "./en/find.ts";
 import { words as directories } from "../features/directories/words.en.ts";
-import { integrations } from "../features/integrations/words/integrations.en.ts";
 import { words as terminals } from "../features/terminals/words.en.ts";
 import { labels } from "./en/labels.ts";
 import { words as credit } from "../features/credit/words.en.ts";
 import { limits } from "../features/limits/words.en.ts";
 import { lists } from "./en/lists.ts";
-import { mail } from "../features/notifications/words/mail.en.ts";
-import { messages } from "../features/notifications/words/messages.en.ts";
-import { nightlyBackup } from "../features/backup/words/nightly-backup.en.ts";
+import { words as notifications } from "../features/notifications/words.en.ts";
+import { words as backup } from "../features/backup/words.en.ts";
 import { copiers } from "../features/copiers/words.en.ts";
 import { orders } from "../features/print-room/words.en.ts";
-import { overview } from "../features/reports/words/overview.en.ts";
+import { words as reports } from "../features/reports/words.en.ts";
 import { pages } from "./en/pages.ts";
 import { payments } from "../features/payments/words.en.ts";
 import { places } from "../features/printers/words/places.en.ts";
@@ -42,8 +39,6 @@ import { printServers } from "../features/print-servers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
 import { problems } from "./en/problems.ts";
 import { reasons } from "./en/reasons.ts";
-import { reports } from "../features/reports/words/reports.en.ts";
-import { restore } from "../features/backup/words/restore.en.ts";
 import { roles } from "../features/people/words/roles.en.ts";
 import { scans } from "../features/scans/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
@@ -58,12 +53,11 @@ export const en = {
   ...acts,
   ...adding,
   ...admin,
-  ...api,
-  ...boxes,
+  ...integrations,
+  ...cluster,
   ...network,
   ...cli,
   ...clouds,
-  ...cluster,
   ...tills,
   ...vouchers,
   ...discovery,
@@ -73,16 +67,14 @@ export const en = {
   ...help,
   ...find,
   ...directories,
-  ...integrations,
   ...terminals,
   ...labels,
   ...credit,
   ...limits,
   ...lists,
-  ...mail,
-  ...messages,
-  ...nightlyBackup,
-  ...overview,
+  ...notifications,
+  ...backup,
+  ...reports,
   ...pages,
   ...payments,
   ...places,
@@ -93,8 +85,6 @@ export const en = {
   ...privacy,
   ...problems,
   ...reasons,
-  ...reports,
-  ...restore,
   ...roles,
   ...signIn,
   ...toPrint,

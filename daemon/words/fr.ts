@@ -6,12 +6,11 @@ import { personFieldWords } from "../features/people/words/person-fields.fr.ts";
 import { acts } from "../features/jobs/words/acts.fr.ts";
 import { adding } from "../features/printers/words/adding.fr.ts";
 import { admin } from "./fr/admin.ts";
-import { api } from "../features/integrations/words/api.fr.ts";
-import { boxes } from "../features/cluster/words/boxes.fr.ts";
+import { words as integrations } from "../features/integrations/words.fr.ts";
+import { words as cluster } from "../features/cluster/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { cli } from "./fr/cli.ts";
 import { clouds } from "../features/jobs/words/clouds.fr.ts";
-import { cluster } from "../features/cluster/words/cluster.fr.ts";
 import { vouchers } from "../features/vouchers/words.fr.ts";
 import { words as tills } from "../features/tills/words.fr.ts";
 import { discovery } from "../features/printers/words/discovery.fr.ts";
@@ -21,18 +20,16 @@ import { events } from "./fr/events.ts";
 import { help } from "./fr/help.ts";
 import { find } from "./fr/find.ts";
 import { words as directories } from "../features/directories/words.fr.ts";
-import { integrations } from "../features/integrations/words/integrations.fr.ts";
 import { words as terminals } from "../features/terminals/words.fr.ts";
 import { labels } from "./fr/labels.ts";
 import { words as credit } from "../features/credit/words.fr.ts";
 import { limits } from "../features/limits/words.fr.ts";
 import { lists } from "./fr/lists.ts";
-import { mail } from "../features/notifications/words/mail.fr.ts";
-import { messages } from "../features/notifications/words/messages.fr.ts";
-import { nightlyBackup } from "../features/backup/words/nightly-backup.fr.ts";
+import { words as notifications } from "../features/notifications/words.fr.ts";
+import { words as backup } from "../features/backup/words.fr.ts";
 import { copiers } from "../features/copiers/words.fr.ts";
 import { orders } from "../features/print-room/words.fr.ts";
-import { overview } from "../features/reports/words/overview.fr.ts";
+import { words as reports } from "../features/reports/words.fr.ts";
 import { pages } from "./fr/pages.ts";
 import { payments } from "../features/payments/words.fr.ts";
 import { places } from "../features/printers/words/places.fr.ts";
@@ -43,8 +40,6 @@ import { printServers } from "../features/print-servers/words.fr.ts";
 import { privacy } from "../features/privacy/words.fr.ts";
 import { problems } from "./fr/problems.ts";
 import { reasons } from "./fr/reasons.ts";
-import { reports } from "../features/reports/words/reports.fr.ts";
-import { restore } from "../features/backup/words/restore.fr.ts";
 import { roles } from "../features/people/words/roles.fr.ts";
 import { scans } from "../features/scans/words.fr.ts";
 import { signIn } from "../features/sign-in/words.fr.ts";
@@ -60,12 +55,11 @@ export const fr: Translation<Words> = {
   ...acts,
   ...adding,
   ...admin,
-  ...api,
-  ...boxes,
+  ...integrations,
+  ...cluster,
   ...network,
   ...cli,
   ...clouds,
-  ...cluster,
   ...tills,
   ...vouchers,
   ...discovery,
@@ -75,16 +69,14 @@ export const fr: Translation<Words> = {
   ...help,
   ...find,
   ...directories,
-  ...integrations,
   ...terminals,
   ...labels,
   ...credit,
   ...limits,
   ...lists,
-  ...mail,
-  ...messages,
-  ...nightlyBackup,
-  ...overview,
+  ...notifications,
+  ...backup,
+  ...reports,
   ...pages,
   ...payments,
   ...places,
@@ -95,8 +87,6 @@ export const fr: Translation<Words> = {
   ...privacy,
   ...problems,
   ...reasons,
-  ...reports,
-  ...restore,
   ...roles,
   ...signIn,
   ...toPrint,

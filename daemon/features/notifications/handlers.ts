@@ -1,6 +1,6 @@
 // All handlers of notifications.
 import { mailHandlers } from "./handlers/mail.ts";
-import { myMessageHandlers } from "./handlers/my-messages.ts";
+import { myMessageHandlers } from "./handlers/messages.ts";
 import { pushHandlers } from "./handlers/push.ts";
 import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";

@@ -1,6 +1,6 @@
 // All routes of notifications.
 import { mailRoutes } from "./routes/mail.ts";
-import { myMessageRoutes } from "./routes/my-messages.ts";
+import { myMessageRoutes } from "./routes/messages.ts";
 import { pushRoutes } from "./routes/push.ts";
 
 export const routes = {

@@ -6,7 +6,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { isToSend, lastDay, lastEnded, type ReportMail } from "../../domain/report-mail.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { mediaTypes, reportFile } from "./files.ts";
-import { reportTexts } from "./mail.ts";
+import { reportTexts } from "./mail-texts.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 import { languageFor, peopleWith } from "../notifications/mail-recipients.ts";

@@ -172,7 +172,7 @@ export const cli = {
   "cli.printer-added": "{name} is ready: {model}.",
   "cli.printer-added-silent": "{name} is saved, but doesn't answer yet.",
   "cli.printer-calibrated": "{name} is calibrated.",
-  "cli.removed": "{name} is removed.",
+  "cli.removed": "Deleted: {name}",
   "cli.queue-added": "Printing address: {uri}",
   "cli.queue-token": "Personal address of {login}. It won't be shown again:",
   "cli.price-set": "{name}: {mono} in black, {color} in colour.",

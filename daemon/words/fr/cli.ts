@@ -177,7 +177,7 @@ export const cli: Translation<typeof source> = {
   "cli.printer-added": "{name} est prête : {model}.",
   "cli.printer-added-silent": "{name} est enregistrée, mais ne répond pas encore.",
   "cli.printer-calibrated": "{name} est étalonnée.",
-  "cli.removed": "{name} : retiré.",
+  "cli.removed": "Supprimé : {name}",
   "cli.queue-added": "Adresse d'impression : {uri}",
   "cli.queue-token": "Adresse personnelle de {login}. Elle ne s'affichera plus :",
   "cli.price-set": "{name} : {mono} en noir, {color} en couleur.",

@@ -1,8 +1,8 @@
 // Commands `cluster`: the boxes that share one ledger.
 import { type Language, say } from "../../../words/index.ts";
-import { inviting } from "./cluster-invitations.ts";
-import { parting } from "./cluster-removal.ts";
-import { shown, statusAfterRestart } from "./cluster-status.ts";
+import { inviting } from "./invitations.ts";
+import { parting } from "./removal.ts";
+import { shown, statusAfterRestart } from "./status.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 
 export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -176,5 +176,4 @@ export const integrations = {
   "cli.option.year-pages": "Pages for each person and year",
   "cli.year": "{people} people, {credit}",
   "cli.option.undo-login": "With `--undo`: only this person",
-  "cli.removed": "Deleted: {name}",
 } as const;

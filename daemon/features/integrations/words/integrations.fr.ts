@@ -179,5 +179,4 @@ export const integrations: Translation<typeof english> = {
   "cli.option.year-pages": "Pages par personne et par an",
   "cli.year": "{people} personnes, {credit}",
   "cli.option.undo-login": "Avec `--undo` : seulement cette personne",
-  "cli.removed": "Supprimé : {name}",
 };

@@ -5,7 +5,7 @@ import type { reportRoutes, ReportView } from "../routes/reports.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { siteName } from "../site-name.ts";
 import type { ReportsContext } from "../service.ts";
-import { reportTable } from "../report-table.ts";
+import { reportTable } from "../build-report.ts";
 import { prepareReportFile } from "../long-report.ts";
 
 export const reportHandlers: Handlers<typeof reportRoutes, ReportsContext> = {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportFile, reportStream } from "../../../../daemon/features/reports/files.ts";
-import { reportTexts } from "../../../../daemon/features/reports/mail.ts";
+import { reportTexts } from "../../../../daemon/features/reports/mail-texts.ts";
 import { reports } from "../../../../daemon/features/reports/definitions.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import {

@@ -5,7 +5,7 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { messageSentence } from "../../../words/messages.ts";
-import type { myMessageRoutes } from "../routes/my-messages.ts";
+import type { myMessageRoutes } from "../routes/messages.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { Core } from "../../../core.ts";
 

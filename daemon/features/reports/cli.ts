@@ -1,22 +1,22 @@
 // Commands `report`: a report as a table or a file, and the reports that go out by mail.
 import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
-import type { ReportMailView } from "../routes/report-mails.ts";
+import type { ReportMailView } from "./routes/report-mails.ts";
 import {
   mailedReports,
   type ReportFormat,
   reportFormats,
   reportKeys,
   reportNames,
-} from "../../../domain/report.ts";
-import { mailSpans } from "../../../domain/report-mail.ts";
-import { cellsOf } from "../cells.ts";
-import { reportFile } from "../files.ts";
-import type { ReportTable } from "../table.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { table } from "../../../cli/table.ts";
+} from "../../domain/report.ts";
+import { mailSpans } from "../../domain/report-mail.ts";
+import { cellsOf } from "./cells.ts";
+import { reportFile } from "./files.ts";
+import type { ReportTable } from "./table.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
+import { listed } from "../../cli/input.ts";
+import { table } from "../../cli/table.ts";
 
 export const reportCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("report", say(language, "cli.help.reports"), (report) =>

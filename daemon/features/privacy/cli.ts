@@ -1,11 +1,11 @@
 // Commands `privacy`: how long personal data is kept; a person's own data, and its end.
 import { writeFile } from "node:fs/promises";
-import { retentionKinds } from "../../../domain/retention.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { PrivacyView } from "../routes/privacy.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { facts } from "../../../cli/table.ts";
-import { login } from "../../../cli/arguments.ts";
+import { retentionKinds } from "../../domain/retention.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { PrivacyView } from "./routes/privacy.ts";
+import { type Cli, type Context, type RunCommand, Usage } from "../../cli/context.ts";
+import { facts } from "../../cli/table.ts";
+import { login } from "../../cli/arguments.ts";
 
 export const privacyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("privacy", say(language, "cli.help.privacy"), (privacy) => verbs(privacy, run, language));

@@ -1,13 +1,13 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import { readFile } from "node:fs/promises";
-import type { CopierView } from "../routes.ts";
-import { defined } from "../../../domain/defined.ts";
-import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../../domain/copier.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { comparedParts, describeTrial } from "../../../words/copier-trial.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import type { CopierView } from "./routes.ts";
+import { defined } from "../../domain/defined.ts";
+import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../domain/copier.ts";
+import type { BoxId } from "../../domain/ids.ts";
+import { comparedParts, describeTrial } from "../../words/copier-trial.ts";
+import { type Language, say } from "../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../cli/context.ts";
+import { table } from "../../cli/table.ts";
 
 export const copierCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("copier", say(language, "cli.help.copier"), (copier) => copierVerbs(copier, run, language));

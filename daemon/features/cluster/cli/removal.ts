@@ -1,7 +1,7 @@
 // Commands `cluster` that part with a box. Each tells first what it will do; it does it once the box is named, or a reason is given.
 import type { ClusterBoxView } from "../../../domain/cluster-view.ts";
 import { fill, type Language, say } from "../../../words/index.ts";
-import { statusAfterRestart } from "./cluster-status.ts";
+import { statusAfterRestart } from "./status.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 
 const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });

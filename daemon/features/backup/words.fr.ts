@@ -1,0 +1,5 @@
+// Tous les textes français des sauvegardes et des restaurations.
+import { nightlyBackup } from "./words/nightly-backup.fr.ts";
+import { restore } from "./words/restore.fr.ts";
+
+export const words = { ...nightlyBackup, ...restore };

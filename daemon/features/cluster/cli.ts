@@ -1,0 +1,2 @@
+// All commands of the cluster.
+export { clusterCommands } from "./cli/cluster.ts";

@@ -1,0 +1,5 @@
+// All English texts of the cluster.
+import { boxes } from "./words/boxes.en.ts";
+import { cluster } from "./words/cluster.en.ts";
+
+export const words = { ...boxes, ...cluster };

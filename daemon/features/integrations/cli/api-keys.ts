@@ -1,0 +1,68 @@
+// Command `api-key`: keys that open the API to other programs.
+import { keyScopes } from "../../../domain/api-key.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { table } from "../../../cli/table.ts";
+import { untilOf } from "../../../cli/until.ts";
+import { known } from "./arguments.ts";
+
+const name = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+
+const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli
+    .command(
+      "add <name>",
+      say(language, "cli.help.api-key.add"),
+      (y) =>
+        name(y)
+          .option("scopes", {
+            type: "string",
+            requiresArg: true,
+            default: "read",
+            describe: say(language, "cli.option.scopes", { scopes: keyScopes.join(", ") }),
+          })
+          .option("until", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.until"),
+          }),
+      run(async (context, { name: key, scopes, until }) => {
+        const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
+        const value = await context.client.call("POST /api/v1/api-keys", {
+          body: { name: key, scopes: known(context, scopes, keyScopes), ...end },
+        });
+        return { value, lines: [value.token] };
+      }),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.api-key.list"),
+      (y) => y,
+      run(async (context) => {
+        const value = await context.client.call("GET /api/v1/api-keys", {});
+        const rows = value.keys.map(({ name: key, scopes, seenAt, endsAt }) => [
+          key,
+          scopes.join(", "),
+          seenAt === undefined ? say(context.language, "key.never") : context.date(seenAt),
+          endsAt === undefined ? "" : context.date(endsAt),
+        ]);
+        const heads = (["key.name", "key.scopes", "key.seen", "key.end"] as const).map((key) =>
+          say(context.language, key),
+        );
+        return { value, lines: table(heads, rows) };
+      }),
+    )
+    .command(
+      "end <name>",
+      say(language, "cli.help.api-key.end"),
+      name,
+      run(async (context, { name: key }) => {
+        const value = await context.client.call("DELETE /api/v1/api-keys/{key}", { params: { key } });
+        return { value, lines: [say(context.language, "cli.removed", { name: key })] };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+/** Adds the command `api-key` to the parser. */
+export const apiKeyCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command("api-key", say(language, "cli.help.api-key"), (y) => keyCommands(y, run, language));
