@@ -26,7 +26,7 @@ import * as system from "./features/system/index.ts";
 import type { EngineAccess } from "./boxes/cut-off.ts";
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import type { Printing } from "./printing/start.ts";
-import type { Cluster } from "./boxes/boxes-service.ts";
+import type { Cluster } from "./boxes/cluster.ts";
 import type { LogFiles } from "./runtime/log-files.ts";
 import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
 import type { Addresses } from "./runtime/addresses.ts";

@@ -170,7 +170,7 @@ async function spokenHere(): Promise<string> {
 async function settings(file: string | undefined, data: string): Promise<Settings> {
   const [{ defaults }, { deviceProblems, driverNames }, { readSettings }] = await Promise.all([
     import("../config/index.ts"),
-    import("./features/terminals/device-plan.ts"),
+    import("./terminals/device-plan.ts"),
     import("./settings.ts"),
   ]);
   const asked = { data, ...defined({ file }), flags: {}, judge: () => [] };

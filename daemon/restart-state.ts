@@ -1,7 +1,7 @@
 // Stops a box and starts it again within its process: the reason, and the state for the next start.
 import type { Ports } from "./listen-addresses.ts";
-import type { Decision } from "./features/backup/restore/restore.ts";
 import type { Clock } from "./runtime/clock.ts";
+import type { Actor } from "./domain/ledger.ts";
 
 /** State that the next start begins with, so that the box keeps its addresses. */
 export interface RestartState {
@@ -39,4 +39,22 @@ export function nextLife(clock: Pick<Clock, "after">): NextLife {
     },
     decided: () => (decided === undefined ? {} : { restore: decided }),
   };
+}
+
+export interface Decision {
+  /** Below the data directory: what is put in place. */
+  readonly places: readonly string[];
+  /** The backup is another box's: documents that wait here lose their owners. */
+  readonly ofAnother: boolean;
+  /** Request of the console: the box has to start with the backup before it counts. */
+  readonly asked?: RestoreRequest;
+}
+
+export interface RestoreRequest {
+  /** The same is recorded once. */
+  readonly id: string;
+  readonly by: Actor;
+  /** Time of the backup, ms since 1970. */
+  readonly madeAt?: number;
+  readonly rowsLost: number;
 }

@@ -20,7 +20,7 @@ import {
 import { slotBytes, writeDisk } from "./disk/partitions.ts";
 import { packageList } from "./disk/licences.ts";
 import { defined } from "../daemon/domain/defined.ts";
-import { headerOf } from "../daemon/features/system/updates/bundle.ts";
+import { headerOf } from "../daemon/update-format/bundle.ts";
 
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "disk");

@@ -1,6 +1,6 @@
 // Boxes that are expected from a list: each has a token of its own, which lets it in under its name for thirty days.
 import type { Accounting } from "../accounting.ts";
-import type { Cluster } from "./boxes-service.ts";
+import type { Cluster } from "./cluster.ts";
 import { endOfToken, invitationMs, type JoinToken } from "../domain/box.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";

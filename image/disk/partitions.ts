@@ -5,7 +5,7 @@ import { copyFile, mkdir, mkdtemp, rm, truncate, utimes, writeFile } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import process from "node:process";
-import { environmentBlock } from "../../daemon/features/system/updates/boot-choice.ts";
+import { environmentBlock } from "../../daemon/update-format/boot-choice.ts";
 import { packageFile } from "./packages.ts";
 
 const sectorBytes = 512;

@@ -1,6 +1,6 @@
 // The cluster of a box that works alone, for tests of the API.
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { Cluster } from "../../daemon/boxes/boxes-service.ts";
+import type { Cluster } from "../../daemon/boxes/cluster.ts";
 import { clusterView } from "../../daemon/boxes/view.ts";
 import { zero } from "../../daemon/domain/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";

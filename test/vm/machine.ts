@@ -6,7 +6,7 @@ import { copyFile, mkdir, readFile, rm, truncate, writeFile } from "node:fs/prom
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { environmentBlock } from "../../daemon/features/system/updates/boot-choice.ts";
+import { environmentBlock } from "../../daemon/update-format/boot-choice.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 
 /** Firmware that has Microsoft's keys, as machines are sold. */

@@ -6,7 +6,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import about from "../../package.json" with { type: "json" };
 import { defined } from "../../daemon/domain/defined.ts";
-import { headerIn, headerOf, openBundle, type Release } from "../../daemon/features/system/updates/bundle.ts";
+import { headerIn, headerOf, openBundle, type Release } from "../../daemon/update-format/bundle.ts";
 import { patienceMs, patiently, type Site } from "./site.ts";
 
 const work = join(import.meta.dirname, "../../.image");

@@ -14,13 +14,8 @@ import { keepErased } from "../privacy/erasing.ts";
 import { makeDirectory } from "../../runtime/files.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import {
-  besideOf,
-  type Decision,
-  type PreparedBackup,
-  type RestoreState,
-  UnusableBackup,
-} from "./restore/restore.ts";
+import { besideOf, type PreparedBackup, type RestoreState, UnusableBackup } from "./restore/restore.ts";
+import type { Decision } from "../../restart-state.ts";
 import type { Actor } from "../../domain/ledger.ts";
 
 export interface RestoreParts {

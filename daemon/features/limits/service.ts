@@ -1,5 +1,5 @@
 // What the handlers of quotas, rights and rules need besides the core.
-import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 
 export interface LimitsService {

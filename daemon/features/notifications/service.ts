@@ -1,7 +1,7 @@
 // What the alerts and the senders of messages need besides the core. The handlers need only the core.
 import type { NetworkService } from "../network/index.ts";
 import type { PrintersService } from "../printers/index.ts";
-import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 
 export interface NotificationsNeeds

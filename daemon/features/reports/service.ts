@@ -1,5 +1,5 @@
 // What the handlers of reports need besides the core.
-import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 import type { JobsService } from "../jobs/index.ts";
 import type { BackgroundFiles } from "./background-files.ts";

@@ -14,7 +14,7 @@ import type { LocaleService } from "./locale.ts";
 import type { Updates } from "./updates/updates.ts";
 import type { DiskKey } from "./updates/disk-key.ts";
 import type { LogFiles } from "../../runtime/log-files.ts";
-import type { Cluster } from "../../boxes/boxes-service.ts";
+import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 
 export interface SystemService

@@ -22,7 +22,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { TerminalKey } from "../../terminals/states.ts";
 import { terminalKey } from "../../terminals/terminal.ts";
-import { type DeviceConfig, planTerminals, type TerminalPlan } from "./device-plan.ts";
+import { type DeviceConfig, planTerminals, type TerminalPlan } from "../../terminals/device-plan.ts";
 import { writePickedKeyboards } from "./picked-keyboards.ts";
 import { followLines } from "./terminal-displays.ts";
 import type { RunningTerminals } from "./running-terminals.ts";

@@ -18,7 +18,7 @@ import { createSimulation } from "./simulation.ts";
 
 export { handlers } from "./handlers.ts";
 export type { TerminalsService } from "./service.ts";
-export { deviceProblems } from "./device-plan.ts";
+export { deviceProblems } from "../../terminals/device-plan.ts";
 
 interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addresses" | "printers"> {
   readonly printing: Printing;

@@ -1,5 +1,5 @@
 // Properties that every act on a box gets.
-import type { ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 
 /** Restart of this box that the page waits for. `since`: it had started at this time. */
 export interface Restart {

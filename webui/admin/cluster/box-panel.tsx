@@ -1,6 +1,6 @@
 // Panel beside the list: a box with its facts and acts, or one act with its consequences.
 import type { ReactNode } from "react";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import type { ActProps, Restart } from "./act.ts";

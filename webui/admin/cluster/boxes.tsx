@@ -3,7 +3,7 @@ import { Alert, Button, Skeleton, Stack } from "@mantine/core";
 import { IconCircleCheck, IconList, IconPlus, IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords } from "../../shared/words.tsx";
 import { clusterAsked } from "./queries.ts";
 import { Failed } from "../parts/failed.tsx";

@@ -1,7 +1,7 @@
 // Frees what is set aside for a box that is not expected back soon; says first how much that is, and the risk if the box still runs.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";

@@ -2,7 +2,7 @@
 import { Anchor, Badge, Group, Switch, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { State } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";

@@ -1,7 +1,7 @@
 // Acts of this box on itself, which restart it: founding a cluster, and leaving one.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";

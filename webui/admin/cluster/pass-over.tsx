@@ -1,5 +1,5 @@
 // Stops waiting for a box that is switched off: it holds every upgrade back.
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";

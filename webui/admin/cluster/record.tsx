@@ -9,7 +9,7 @@ import {
   IconTrash,
   IconWallet,
 } from "@tabler/icons-react";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { State } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";

@@ -1,7 +1,7 @@
 // Remedies for a box that cannot go on by itself: halted, left without the other voters, or removed from its cluster.
 import { Button, Group, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";

@@ -1,7 +1,7 @@
 // Removes a box for ever: with a reason, and its name typed.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";

@@ -1,6 +1,6 @@
 // Makes a box a voter or an observer; says first how many voters there are then and how many of them may fail.
 import { useQuery } from "@tanstack/react-query";
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";

@@ -1,6 +1,6 @@
 // Summary in one sentence: what works here now, what waits, and how many boxes may fail.
 import { Card, Group, Text } from "@mantine/core";
-import type { ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { toneIcons } from "../../shared/states.tsx";
 import { type Tone, toneColor } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";

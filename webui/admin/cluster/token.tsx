@@ -4,7 +4,7 @@ import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconHourglass, IconHourglassOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { ClusterBoxView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";

@@ -1,5 +1,5 @@
 // Words for a box's role and condition.
-import type { ClusterBoxView, ClusterView } from "../../../daemon/domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import type { Key } from "../../../daemon/words/index.ts";
 import type { Tone } from "../../shared/theme.ts";
 import type { Words } from "../../shared/words.tsx";

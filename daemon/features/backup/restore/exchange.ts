@@ -3,10 +3,10 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Actor } from "../../../domain/ledger.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
+import type { Decision, RestoreRequest } from "../../../restart-state.ts";
 
 /** Name of the note, which exists from the decision to the end of a restore. */
 const noteName = "restore.unfinished";
@@ -20,24 +20,6 @@ export const newIn = (data: string): string => join(besideOf(data), "new");
  * clear: it did not, and the new goes. back: the old comes back.
  */
 type Phase = "away" | "place" | "prove" | "clear" | "back";
-
-export interface Decision {
-  /** Below the data directory: what is put in place. */
-  readonly places: readonly string[];
-  /** The backup is another box's: documents that wait here lose their owners. */
-  readonly ofAnother: boolean;
-  /** Request of the console: the box has to start with the backup before it counts. */
-  readonly asked?: RestoreRequest;
-}
-
-export interface RestoreRequest {
-  /** The same is recorded once. */
-  readonly id: string;
-  readonly by: Actor;
-  /** Time of the backup, ms since 1970. */
-  readonly madeAt?: number;
-  readonly rowsLost: number;
-}
 
 interface Note extends Decision {
   readonly phase: Phase;

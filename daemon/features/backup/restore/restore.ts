@@ -14,22 +14,14 @@ import { keepErased, readErased } from "../../privacy/erasing.ts";
 import { makeDirectory } from "../../../runtime/files.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Log } from "../../../runtime/log.ts";
-import {
-  besideOf,
-  carryOn,
-  type Decision,
-  decide,
-  forget,
-  newIn,
-  type RestoreRequest,
-  type RestoreState,
-} from "./exchange.ts";
+import { besideOf, carryOn, decide, forget, newIn, type RestoreState } from "./exchange.ts";
+import type { Decision, RestoreRequest } from "../../../restart-state.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import { prepare, type PreparedBackup, type PrepareParts } from "./prepare.ts";
 import { type Books, openBooks } from "../../../books/index.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
 
-export { besideOf, type Decision, giveUp, settle, type RestoreState } from "./exchange.ts";
+export { besideOf, giveUp, settle, type RestoreState } from "./exchange.ts";
 export type { PreparedBackup } from "./prepare.ts";
 export { UnusableBackup } from "../flaw.ts";
 

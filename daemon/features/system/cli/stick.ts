@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { parse } from "yaml";
 import { defined } from "../../../domain/defined.ts";
 import { replaceFile } from "../../../runtime/files.ts";
-import { headerIn, type Release } from "../updates/bundle.ts";
+import { headerIn, type Release } from "../../../update-format/bundle.ts";
 import { isWorthTrying } from "../updates/orders.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";

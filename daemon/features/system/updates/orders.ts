@@ -1,5 +1,5 @@
 // Messages between the daemon and the updater: an order in the daemon's data, and the state of the update, which only root writes.
-import { type BundleProblem, isOlder, type Release } from "./bundle.ts";
+import { type BundleProblem, isOlder, type Release } from "../../../update-format/bundle.ts";
 import type { Lack } from "./trial.ts";
 
 /** Belongs to the daemon. */

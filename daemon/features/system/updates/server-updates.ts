@@ -6,7 +6,7 @@ import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { type Clock, localTime } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { every, type ScheduledTask } from "../../../runtime/schedule.ts";
-import { headerIn, longestHeader } from "./bundle.ts";
+import { headerIn, longestHeader } from "../../../update-format/bundle.ts";
 import { isWorthTrying } from "./orders.ts";
 import type { Updates } from "./updates.ts";
 

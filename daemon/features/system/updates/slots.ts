@@ -4,8 +4,14 @@ import { createHash, createPublicKey, type KeyObject } from "node:crypto";
 import { type FileHandle, mkdir, open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type Environment, environmentBlock, environmentIn, runningSlot, type Slot } from "./boot-choice.ts";
-import type { BundleHeader, Release } from "./bundle.ts";
+import {
+  type Environment,
+  environmentBlock,
+  environmentIn,
+  runningSlot,
+  type Slot,
+} from "../../../update-format/boot-choice.ts";
+import type { BundleHeader, Release } from "../../../update-format/bundle.ts";
 
 const run = promisify(execFile);
 

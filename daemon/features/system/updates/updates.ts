@@ -4,7 +4,7 @@ import { open, readdir, readFile, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import { longestHeader, openBundle, type Release, refusesRelease } from "./bundle.ts";
+import { longestHeader, openBundle, type Release, refusesRelease } from "../../../update-format/bundle.ts";
 import { type Order, orderFile, type UpdateState } from "./orders.ts";
 
 export interface Updates {

@@ -1,7 +1,7 @@
 // Releases and the state of an update as the API shows them.
 import { defined } from "../../../domain/defined.ts";
 import type { Lack } from "./trial.ts";
-import type { Release } from "./bundle.ts";
+import type { Release } from "../../../update-format/bundle.ts";
 import type { UpdateState } from "./orders.ts";
 import { type Language, say } from "../../../words/index.ts";
 

@@ -7,13 +7,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import {
-  carryOn,
-  type Decision,
-  decide,
-  giveUp,
-  settle,
-} from "../../../../daemon/features/backup/restore/exchange.ts";
+import { carryOn, decide, giveUp, settle } from "../../../../daemon/features/backup/restore/exchange.ts";
+import type { Decision } from "../../../../daemon/restart-state.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const run = promisify(execFile);

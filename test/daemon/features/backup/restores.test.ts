@@ -9,11 +9,8 @@ import type { BoxId, JobId } from "../../../../daemon/domain/ids.ts";
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { type RestoreParts, restoresOf } from "../../../../daemon/features/backup/restores.ts";
-import {
-  type Decision,
-  type PreparedBackup,
-  UnusableBackup,
-} from "../../../../daemon/features/backup/restore/restore.ts";
+import { type PreparedBackup, UnusableBackup } from "../../../../daemon/features/backup/restore/restore.ts";
+import type { Decision } from "../../../../daemon/restart-state.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 

@@ -13,7 +13,7 @@ import { refuse } from "../../../../../daemon/domain/refusal.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { stickPlanIn } from "../../../../../daemon/features/system/cli/stick-plan.ts";
-import { headerOf } from "../../../../../daemon/features/system/updates/bundle.ts";
+import { headerOf } from "../../../../../daemon/update-format/bundle.ts";
 import { isWorthTrying, orderIn } from "../../../../../daemon/features/system/updates/orders.ts";
 import { isTurnOf, lookAtServer } from "../../../../../daemon/features/system/updates/server-updates.ts";
 import { openUpdates } from "../../../../../daemon/features/system/updates/updates.ts";

@@ -8,14 +8,14 @@ import {
   proven,
   runningSlot,
   trying,
-} from "../../../../../daemon/features/system/updates/boot-choice.ts";
+} from "../../../../../daemon/update-format/boot-choice.ts";
 import {
   type BundleHeader,
   headerOf,
   isOlder,
   openBundle,
   refusesRelease,
-} from "../../../../../daemon/features/system/updates/bundle.ts";
+} from "../../../../../daemon/update-format/bundle.ts";
 import {
   type BoxAnswer,
   beforeUpdate,

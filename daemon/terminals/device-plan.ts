@@ -1,10 +1,10 @@
 // Turns the terminals of the settings into the plan of their devices, each reader with the rules of its profile.
-import type { Config } from "../../../config/index.ts";
-import { driversOf, type NamedDevice, type Plan, planDevices } from "../../../devices/index.ts";
-import { defined } from "../../domain/defined.ts";
-import { deviceNames } from "../../domain/device-name.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { ReaderProfiles } from "../../domain/reader-profile.ts";
+import type { Config } from "../../config/index.ts";
+import { driversOf, type NamedDevice, type Plan, planDevices } from "../../devices/index.ts";
+import { defined } from "../domain/defined.ts";
+import { deviceNames } from "../domain/device-name.ts";
+import type { TerminalName } from "../domain/ids.ts";
+import type { ReaderProfiles } from "../domain/reader-profile.ts";
 
 export type DeviceConfig = Pick<Config, "terminals" | "devices" | "currency">;
 
