@@ -67,7 +67,7 @@ export function whoShows(deps: Core & SessionChecks, request: BrowserRequest, wh
 
 /** Says whether a user with a role has yet to set up the second factor that the settings ask for. */
 export const needsSecondFactor = (
-  { secondFactors, asksSecondFactor }: SessionChecks,
+  { secondFactors, asksSecondFactor }: Pick<SessionChecks, "secondFactors" | "asksSecondFactor">,
   { id, roles = [] }: User,
 ): boolean => asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
 

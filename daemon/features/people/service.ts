@@ -1,5 +1,5 @@
 // What the handlers of people need besides the core.
-import type { SignInService } from "../sign-in/index.ts";
+import type { SessionService, SignInService } from "../sign-in/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { CardReading } from "./card-reading.ts";
 import type { CardClaims } from "./card-claims.ts";
@@ -7,7 +7,10 @@ import type { Registration } from "./registration.ts";
 import type { Visits } from "./visits.ts";
 import type { Core } from "../../core.ts";
 
-export interface PeopleService extends SignInService, Pick<PrintersService, "printers"> {
+export interface PeopleService
+  extends SessionService,
+    Pick<SignInService, "signIn" | "addresses">,
+    Pick<PrintersService, "printers"> {
   /** Lets a user bind a card by showing it to a reader. */
   readonly cardReading: Pick<CardReading, "begin" | "of" | "end">;
   /** Recent attempts to bind a card that belongs to another user. */

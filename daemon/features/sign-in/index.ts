@@ -11,7 +11,7 @@ import { RecentProofs } from "./recent-proofs.ts";
 import type { Engine } from "../../boxes/engine.ts";
 
 export { handlers } from "./handlers.ts";
-export type { SignInService } from "./service.ts";
+export type { SessionService, SignInService } from "./service.ts";
 export { addSignInServices, bringsAnswer } from "./sign-in-service-pages.ts";
 
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {

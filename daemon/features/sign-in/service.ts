@@ -26,3 +26,6 @@ export interface SignInService extends Pick<NetworkService, "certificates" | "ad
 }
 
 export type SignInContext = Core & SignInService;
+
+/** What other features need to open a session for a user. */
+export type SessionService = Pick<SignInService, "voterSignIn" | "secondFactors" | "asksSecondFactor">;

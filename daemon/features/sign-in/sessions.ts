@@ -1,4 +1,5 @@
 // Opens, ends and presents the sessions of browsers.
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -7,7 +8,7 @@ import { permissionsOf } from "../../domain/permissions.ts";
 import type { SessionView } from "./routes/session.ts";
 import { type Browser, csrfOf, needsSecondFactor } from "../../http/browsers.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
-import type { SignInContext } from "./service.ts";
+import type { SessionService } from "./service.ts";
 
 /** A phone, a laptop, a library's machines forgotten over a year: beyond it the oldest is signed out. */
 const mostBrowsers = 20;
@@ -25,7 +26,7 @@ interface Proof {
 
 /** Opens a session for a user. `proof` absent: they have just been made, and proved to be the box's owner. */
 export async function openSession(
-  deps: SignInContext,
+  deps: Core & SessionService,
   user: User,
   browser: Browser,
   proof?: Proof,
@@ -62,18 +63,13 @@ export async function openSession(
 }
 
 /** Ends the sessions of a user, except for the browser that asks. */
-export async function endSessions(
-  deps: SignInContext,
-  user: User,
-  by: Actor,
-  except?: string,
-): Promise<void> {
+export async function endSessions(deps: Core, user: User, by: Actor, except?: string): Promise<void> {
   for (const { id } of deps.accounting.ask({ name: "sessions", user: user.id }))
     if (id !== except) await deps.accounting.propose({ name: "end-session", by, hash: id });
 }
 
 /** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
-export const sessionView = (deps: SignInContext, user: User, session: string): SessionView => {
+export const sessionView = (deps: Core & SessionService, user: User, session: string): SessionView => {
   const { login, name, language } = user;
   // A user who comes from a request has lost the roles that lack their second factor.
   const known = deps.accounting.ask({ name: "user", id: user.id }) ?? user;

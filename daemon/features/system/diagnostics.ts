@@ -1,4 +1,5 @@
 // The bundle for support. It holds no card, code, title or key; logins of administrators are in it.
+import type { Core } from "../../core.ts";
 import { tarOf } from "../../runtime/tar.ts";
 import { machine } from "../../runtime/machine.ts";
 import { findings } from "./findings.ts";
@@ -32,10 +33,7 @@ export async function packDiagnostics(deps: SystemContext, language: Language): 
 
 const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
 
-const printersOf = (
-  { accounting }: SystemContext,
-  conditions: readonly { readonly name: string }[],
-): object[] =>
+const printersOf = ({ accounting }: Core, conditions: readonly { readonly name: string }[]): object[] =>
   accounting.ask({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
     ...printer,
     condition: conditions.find(({ name }) => name === printer.name),

@@ -1,4 +1,5 @@
 // Findings of a running box about itself, for `quoin doctor` and the console's home page.
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
@@ -73,7 +74,7 @@ export function urgentFindings(deps: SystemContext, status: BoxStatus, language:
   return viewed(deps, found, language);
 }
 
-function viewed(deps: SystemContext, found: readonly FindingFacts[], language: Language): FindingView[] {
+function viewed(deps: Core, found: readonly FindingFacts[], language: Language): FindingView[] {
   const titles = printerTitles(deps);
   return found.map(({ level, code, subject, facts = {}, command }) => ({
     level,

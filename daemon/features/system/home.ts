@@ -1,13 +1,13 @@
 // The first page of a box without built pages: its address and the next three commands. No script, no picture from elsewhere.
+import type { Core } from "../../core.ts";
 import type { Key } from "../../words/en.ts";
 import { type Language, say } from "../../words/index.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { BoxStatus } from "./status.ts";
-import type { SystemContext } from "./service.ts";
 
 type Step = readonly [what: Extract<Key, `home.next.${string}`>, command: string];
 
-export function home(deps: SystemContext, status: BoxStatus, language: Language): string {
+export function home(deps: Core, status: BoxStatus, language: Language): string {
   const queues = deps.accounting.ask({ name: "queues" }).map((queue) => queue.name);
   const printers = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
   const terminals = deps.accounting.ask({ name: "terminals" }).map((terminal) => terminal.name);
@@ -53,7 +53,7 @@ export function home(deps: SystemContext, status: BoxStatus, language: Language)
 }
 
 /** The three commands that bring the box nearest to a printed page. */
-function nextSteps(deps: SystemContext): Step[] {
+function nextSteps(deps: Core): Step[] {
   const ask = deps.accounting.ask.bind(deps.accounting);
   const [printer] = ask({ name: "printers" });
   const [queue] = ask({ name: "queues" });

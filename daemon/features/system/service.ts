@@ -1,5 +1,6 @@
 // What the handlers of the box itself need besides the core.
-import type { SignInService } from "../sign-in/index.ts";
+import type { NetworkService } from "../network/index.ts";
+import type { SessionService } from "../sign-in/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { PeopleService } from "../people/index.ts";
 import type { PaymentsService } from "../payments/index.ts";
@@ -18,7 +19,8 @@ import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 
 export interface SystemService
-  extends SignInService,
+  extends SessionService,
+    Pick<NetworkService, "certificates">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
     Pick<PaymentsService, "payments">,

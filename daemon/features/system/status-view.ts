@@ -1,13 +1,13 @@
 // The status of the box as the API shows it.
+import type { Core } from "../../core.ts";
 import { isHeld } from "../../domain/job.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { StatusView } from "./routes/status.ts";
 import type { BoxStatus } from "./status.ts";
 import { clockView } from "../network/network-view.ts";
-import type { SystemContext } from "./service.ts";
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */
-export function statusView(deps: SystemContext, status: BoxStatus): StatusView {
+export function statusView(deps: Core, status: BoxStatus): StatusView {
   const {
     ready: _ready,
     sandbox: _sandbox,
@@ -36,7 +36,7 @@ export function statusView(deps: SystemContext, status: BoxStatus): StatusView {
 }
 
 /** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
-export function jobCounts(deps: SystemContext): StatusView["jobs"] {
+export function jobCounts(deps: Core): StatusView["jobs"] {
   const waiting = deps.accounting
     .ask({ name: "orders" })
     .filter(({ state }) => state === "asked" || state === "accepted");

@@ -1,11 +1,11 @@
 // Adds, changes and removes the devices of a terminal, which are entries in the settings of this box.
+import type { Core } from "../../core.ts";
 import { typedValue } from "../../../config/index.ts";
 import { deviceNames } from "../../domain/device-name.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
 import { changeSettings } from "../../http/change-settings.ts";
-import type { TerminalsContext } from "./service.ts";
 import { noTerminal } from "./find-terminal.ts";
 
 /** A terminal and its devices as the settings have them, written by a person. */
@@ -20,7 +20,7 @@ interface DeviceSetting {
   readonly profile?: string;
 }
 
-export function settingsOf({ settings }: TerminalsContext): readonly TerminalSetting[] {
+export function settingsOf({ settings }: Core): readonly TerminalSetting[] {
   const { text = "[]" } = settings.list().find(({ name }) => name === "terminals") ?? {};
   const written = typedValue("terminals", text);
   return Array.isArray(written) ? written : [];
@@ -34,14 +34,14 @@ interface DeviceChange {
 
 /** Lets a terminal use a device that is plugged in. */
 export const giveDevice = (
-  deps: TerminalsContext,
+  deps: Core,
   asked: DeviceChange,
   device: DeviceSetting,
 ): Promise<{ readonly done: true } | Refusal> =>
   changeDevices(deps, asked, (devices) => [...devices, device]);
 
 async function changeDevices(
-  deps: TerminalsContext,
+  deps: Core,
   { terminal: name, by, language }: DeviceChange,
   change: (devices: readonly DeviceSetting[]) => readonly DeviceSetting[],
 ): Promise<{ readonly done: true } | Refusal> {
@@ -56,7 +56,7 @@ async function changeDevices(
 }
 
 export function changeDevice(
-  deps: TerminalsContext,
+  deps: Core,
   asked: DeviceChange & { readonly device: string },
   change: (device: DeviceSetting) => readonly DeviceSetting[],
 ): Promise<{ readonly done: true } | Refusal> | Refusal {

@@ -1,4 +1,5 @@
 // What the page of a kiosk is told about its terminal and the printers beside it.
+import type { Core } from "../../core.ts";
 import { noTerminal } from "./find-terminal.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";
@@ -30,7 +31,7 @@ export async function kioskView(deps: TerminalsContext, name: TerminalName): Pro
 }
 
 /** Opened by a phone's camera: the portal, with the printer beside this screen chosen. */
-function portalAddress(deps: TerminalsContext, listening: string, printers: readonly PrinterName[]): string {
+function portalAddress(deps: Core, listening: string, printers: readonly PrinterName[]): string {
   const url = new URL(pageAddress(listening, new URL(listening).hostname));
   const [printer, ...others] = printers;
   if (printer === undefined || others.length > 0) return url.href;

@@ -1,4 +1,5 @@
 // Learns how a reader writes card numbers, from a known card that is shown twice.
+import type { Core } from "../../core.ts";
 import { cardFormText } from "../../words/card-form.ts";
 import type { CardForm } from "../../domain/reader-profile.ts";
 import type { readerRoutes } from "./routes/readers.ts";
@@ -13,10 +14,7 @@ const showMs = 60_000;
 const againMs = 700;
 
 /** A card is known by the number that was typed, else by belonging to a user. */
-function meant(
-  { accounting, secrets }: TerminalsContext,
-  typed: string | undefined,
-): (number: string) => boolean {
+function meant({ accounting, secrets }: Core, typed: string | undefined): (number: string) => boolean {
   if (typed === undefined)
     return (number) =>
       accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;

@@ -1,4 +1,5 @@
 // Sources of people, for the console and the command line.
+import type { Core } from "../../../core.ts";
 import { runUploadedList } from "../sources/uploaded-list.ts";
 import { problemView, runPreviewView, sourceView, told, triedPerson } from "../source-view.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -100,8 +101,5 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
 
 const unknown = (name: string) => refuse("no-such-thing", { kind: "source", name });
 
-const sealed = (
-  { secrets }: DirectoriesContext,
-  password: string | undefined,
-): Pick<Source, "secret"> | object =>
+const sealed = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
   password === undefined ? {} : { secret: password === "" ? "" : secrets.seal(password) };

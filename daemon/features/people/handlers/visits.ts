@@ -1,9 +1,6 @@
 // Visits of people without an account.
-import { dateAt } from "../../../domain/calendar.ts";
+import { giveRestAsVoucher } from "../visit-voucher.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { shownCode } from "../../../domain/voucher.ts";
-import { restCode, voucherIndex } from "../../vouchers/codes.ts";
-import { say } from "../../../words/index.ts";
 import type { visitRoutes } from "../routes/visits.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { sessionView } from "../../sign-in/sessions.ts";
@@ -31,20 +28,5 @@ export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {
     return { endsAt: me.endsAt, code };
   },
 
-  "POST /api/v1/me/visit/voucher": async ({ accounting, secrets, clock, zone, config }, { me, by, id }) => {
-    const { language } = config;
-    const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
-    const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
-    // A repeated request under the same key gets the same code.
-    const code = restCode(secrets, id);
-    const given = await accounting.propose({
-      name: "give-voucher",
-      by,
-      id,
-      user: me.id,
-      batch,
-      voucher: voucherIndex(secrets, code),
-    });
-    return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };
-  },
+  "POST /api/v1/me/visit/voucher": (deps, { me, by, id }) => giveRestAsVoucher(deps, me.id, by, id),
 };

@@ -1,4 +1,5 @@
 // Findings about the data of the box: its store, its keys, its disk, backups and restores.
+import type { Core } from "../../../core.ts";
 import { isOverdue } from "../../../domain/nightly-backup.ts";
 import { backupFailureFacts } from "../../../words/backup-failure.ts";
 import { formatDate } from "../../../words/format.ts";
@@ -11,7 +12,7 @@ import type { FindingFacts } from "./finding.ts";
 const storeLargePercent = 40;
 const storeFullPercent = 80;
 
-export function* backups({ accounting, clock }: SystemContext, language: Language): Iterable<FindingFacts> {
+export function* backups({ accounting, clock }: Core, language: Language): Iterable<FindingFacts> {
   const backup = accounting.ask({ name: "nightly-backup" });
   if (!backup) return;
   const { failure, paused, since, files } = backup;

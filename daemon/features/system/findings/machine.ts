@@ -1,4 +1,5 @@
 // Findings about the machine and its services: programs, settings, clock, mail and certificate.
+import type { Core } from "../../../core.ts";
 import { acmeSentence } from "../../network/certificate-view.ts";
 import { covers } from "../../network/certificates/names.ts";
 import { formatDate } from "../../../words/format.ts";
@@ -16,7 +17,7 @@ const mostRowsBehind = 2_000;
 /** Warning time before a certificate ends: an issuer wants a week or two. */
 const certificateEndsMs = 30 * 24 * 60 * 60_000;
 
-export function* mail({ mailer }: SystemContext): Iterable<FindingFacts> {
+export function* mail({ mailer }: Core): Iterable<FindingFacts> {
   const n = mailer.pending().filter(({ failedAt }) => failedAt !== undefined).length;
   if (n > 0) yield { level: "advice", code: "mail-failed", facts: { n } };
   const servers = mailer.servers();
@@ -25,7 +26,7 @@ export function* mail({ mailer }: SystemContext): Iterable<FindingFacts> {
     if (failure) yield { level: "advice", code: "mail-server", subject: server, facts: { server } };
 }
 
-export function* settings({ settings: { undone, waits } }: SystemContext): Iterable<FindingFacts> {
+export function* settings({ settings: { undone, waits } }: Core): Iterable<FindingFacts> {
   if (undone !== undefined) yield { level: "needs", code: "settings-undone", facts: { problem: undone } };
   if (waits) yield { level: "advice", code: "settings-wait" };
 }

@@ -1,11 +1,12 @@
 // Findings about money: unclaimed coins, online payments and debts.
+import type { Core } from "../../../core.ts";
 import { formatMoney } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
 import type { SystemContext } from "../service.ts";
 import type { FindingFacts } from "./finding.ts";
 
 /** Money in coin acceptors whose owner is not known, until a cashier counts it. */
-export function* coins({ accounting }: SystemContext): Iterable<FindingFacts> {
+export function* coins({ accounting }: Core): Iterable<FindingFacts> {
   for (const { till, state } of accounting.ask({ name: "tills" }))
     if (state?.unclaimed?.length)
       yield {
@@ -26,7 +27,7 @@ export function* payments({ accounting, payments: online }: SystemContext): Iter
   else if (overdue > 0) yield { level: "advice", code: "payments-waiting", facts: { n: overdue } };
 }
 
-export function debts({ accounting, currency }: SystemContext, language: Language): readonly FindingFacts[] {
+export function debts({ accounting, currency }: Core, language: Language): readonly FindingFacts[] {
   const { count: n, total } = accounting.ask({ name: "debtors", all: false, limit: 0 });
   return n > 0
     ? [

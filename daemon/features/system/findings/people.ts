@@ -1,4 +1,5 @@
 // Findings about people: short codes, directories, disputed cards, and approvals that wait.
+import type { Core } from "../../../core.ts";
 import { isAwaited } from "../../../domain/approval.ts";
 import { codeDigits, codeDigitsToSet } from "../../../domain/user.ts";
 import type { Language } from "../../../words/say.ts";
@@ -7,7 +8,7 @@ import type { SystemContext } from "../service.ts";
 import { type FindingFacts, mostNamed } from "./finding.ts";
 
 /** Large acts that wait for a second administrator. */
-export function* approvals({ accounting, clock }: SystemContext): Iterable<FindingFacts> {
+export function* approvals({ accounting, clock }: Core): Iterable<FindingFacts> {
   const n = accounting.ask({ name: "large-acts" }).filter((act) => isAwaited(act, clock.now())).length;
   if (n > 0) yield { level: "advice", code: "approvals-wait", facts: { n } };
 }
@@ -22,7 +23,7 @@ export function* claimedCards({ accounting, cardClaims }: SystemContext): Iterab
   }
 }
 
-export function* codes(deps: SystemContext): Iterable<FindingFacts> {
+export function* codes(deps: Core): Iterable<FindingFacts> {
   const people = deps.accounting.ask({ name: "short-codes" });
   if (people.length === 0) return;
   const named = people.slice(0, mostNamed).map((user) => user.login);
@@ -40,7 +41,7 @@ export function* codes(deps: SystemContext): Iterable<FindingFacts> {
 }
 
 /** Directories and lists that wait for a decision, or that cannot be read. */
-export function* sources({ accounting }: SystemContext, language: Language): Iterable<FindingFacts> {
+export function* sources({ accounting }: Core, language: Language): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject, paused } of accounting.ask({ name: "sources" })) {
     const { awaits, problem, detail } = accounting.ask({ name: "run", source: subject }) ?? {};
     if (awaits !== undefined)

@@ -1,4 +1,5 @@
 // Findings about printers, queues, copiers, the devices of terminals, and jobs.
+import type { Core } from "../../../core.ts";
 import type { PrinterName } from "../../../domain/ids.ts";
 import { defined } from "../../../domain/defined.ts";
 import { hasUnprovenCopies } from "../../../domain/format-support.ts";
@@ -20,7 +21,7 @@ import { type FindingFacts, install, mostNamed } from "./finding.ts";
 const reviewedForMs = 7 * 24 * 60 * 60_000;
 
 /** Originals of which a printer counted more pages than the box. */
-export function* overruns(deps: SystemContext): Iterable<FindingFacts> {
+export function* overruns(deps: Core): Iterable<FindingFacts> {
   for (const { job, login, printer, counted, reserved } of listOverruns(deps)) {
     const facts = {
       job,
@@ -50,7 +51,7 @@ export function* copiers({ accounting, copiers: counted }: SystemContext): Itera
     yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
 }
 
-export function* setUp(deps: SystemContext): Iterable<FindingFacts> {
+export function* setUp(deps: Core): Iterable<FindingFacts> {
   const prices = deps.accounting.ask({ name: "prices" });
   const all = deps.accounting.ask({ name: "printers" });
   const open = deps.accounting.ask({ name: "queues" });
@@ -71,11 +72,7 @@ export function* setUp(deps: SystemContext): Iterable<FindingFacts> {
   }
 }
 
-export function* printers(
-  deps: SystemContext,
-  status: BoxStatus,
-  language: Language,
-): Iterable<FindingFacts> {
+export function* printers(deps: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
   for (const printer of deps.accounting.ask({ name: "printers" })) {
     const condition = status.printers.find((one) => one.name === printer.name);
     const facts = { name: printer.name, uri: printer.uri };
@@ -144,7 +141,7 @@ const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   uri.includes("takes=RAW") ||
   capabilities?.passesOn === true;
 
-export function* queues(deps: SystemContext): Iterable<FindingFacts> {
+export function* queues(deps: Core): Iterable<FindingFacts> {
   const names = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
   const open = deps.accounting.ask({ name: "queues" });
   for (const queue of open) {
@@ -162,7 +159,7 @@ export function* queues(deps: SystemContext): Iterable<FindingFacts> {
   }
 }
 
-export async function reviews({ books, clock }: SystemContext): Promise<readonly FindingFacts[]> {
+export async function reviews({ books, clock }: Core): Promise<readonly FindingFacts[]> {
   const { total } = await books.endedJobs({ review: true, since: clock.now() - reviewedForMs, limit: 1 });
   return total > 0 ? [{ level: "advice", code: "reviews", facts: { n: total } }] : [];
 }

@@ -1,4 +1,5 @@
 // The strip below a demonstration's screen. A box without simulated devices refuses all of it.
+import type { Core } from "../../../core.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { simulationRoutes } from "../routes/simulation.ts";
 import type { Simulation } from "../simulation.ts";
@@ -45,7 +46,5 @@ const played = (deps: TerminalsContext): Simulation | Refusal =>
   deps.simulation ??
   refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
 
-const beside = (
-  deps: TerminalsContext,
-  { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">,
-) => deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];
+const beside = (deps: Core, { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">) =>
+  deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];

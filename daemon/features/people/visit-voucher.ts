@@ -1,0 +1,33 @@
+// Turns the credit that is left at the end of a visit into a voucher.
+import { say } from "../../words/index.ts";
+import { shownCode } from "../../domain/voucher.ts";
+import { dateAt } from "../../domain/calendar.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Money } from "../../domain/money.ts";
+import type { Actor } from "../../domain/actor.ts";
+import type { CommandId, UserId } from "../../domain/ids.ts";
+import { restCode, voucherIndex } from "../vouchers/codes.ts";
+import type { Core } from "../../core.ts";
+
+/** The vouchers of one month form one batch. */
+export async function giveRestAsVoucher(
+  { accounting, secrets, clock, zone, config }: Core,
+  user: UserId,
+  by: Actor,
+  id: CommandId,
+): Promise<{ readonly code: string; readonly amount: Money } | Refusal> {
+  const { language } = config;
+  const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
+  const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
+  // A repeated request under the same key gets the same code.
+  const code = restCode(secrets, id);
+  const given = await accounting.propose({
+    name: "give-voucher",
+    by,
+    id,
+    user,
+    batch,
+    voucher: voucherIndex(secrets, code),
+  });
+  return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };
+}
