@@ -17,10 +17,9 @@ import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts"
 import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../features/system/cli.ts";
 import { clusterCommands } from "../features/cluster/cli.ts";
 import { certificateCommand } from "../features/network/cli.ts";
-import { credentialCommands } from "../features/people/cli/credentials.ts";
+import { credentialCommands, guestCommands, unitCommands, userCommands } from "../features/people/cli.ts";
 import { delegationCommands } from "../features/jobs/cli/delegations.ts";
 import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
-import { guestCommands } from "../features/people/cli/guests.ts";
 import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
 import { jobFieldCommand } from "../features/jobs/cli/job-fields.ts";
 import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
@@ -49,8 +48,6 @@ import { reportCommand } from "../features/reports/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";
 import { UnknownCertificate } from "./secure-connection.ts";
-import { unitCommands } from "../features/people/cli/units.ts";
-import { userCommands } from "../features/people/cli/users.ts";
 import { voucherCommands } from "../features/vouchers/cli.ts";
 
 const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[] = [

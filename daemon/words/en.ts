@@ -1,7 +1,6 @@
 // English. The source of the keys: every other catalogue is typed by this one.
 import { words as system } from "../features/system/words.en.ts";
-import { accounts } from "../features/people/words/accounts.en.ts";
-import { personFieldWords } from "../features/people/words/person-fields.en.ts";
+import { words as people } from "../features/people/words.en.ts";
 import { acts } from "../features/jobs/words/acts.en.ts";
 import { adding } from "../features/printers/words/adding.en.ts";
 import { admin } from "./en/admin.ts";
@@ -39,17 +38,13 @@ import { printServers } from "../features/print-servers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
 import { problems } from "./en/problems.ts";
 import { reasons } from "./en/reasons.ts";
-import { roles } from "../features/people/words/roles.en.ts";
 import { scans } from "../features/scans/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
 import { toPrint } from "../features/jobs/words/to-print.en.ts";
-import { units } from "../features/people/words/units.en.ts";
-import { visits } from "../features/people/words/visits.en.ts";
 
 export const en = {
   ...system,
-  ...accounts,
-  ...personFieldWords,
+  ...people,
   ...acts,
   ...adding,
   ...admin,
@@ -85,11 +80,8 @@ export const en = {
   ...privacy,
   ...problems,
   ...reasons,
-  ...roles,
   ...signIn,
   ...toPrint,
-  ...units,
-  ...visits,
   ...orders,
   ...copiers,
   ...scans,

@@ -1,8 +1,7 @@
 // Français, la première langue du produit.
 import type { Words } from "./en.ts";
 import { words as system } from "../features/system/words.fr.ts";
-import { accounts } from "../features/people/words/accounts.fr.ts";
-import { personFieldWords } from "../features/people/words/person-fields.fr.ts";
+import { words as people } from "../features/people/words.fr.ts";
 import { acts } from "../features/jobs/words/acts.fr.ts";
 import { adding } from "../features/printers/words/adding.fr.ts";
 import { admin } from "./fr/admin.ts";
@@ -40,18 +39,14 @@ import { printServers } from "../features/print-servers/words.fr.ts";
 import { privacy } from "../features/privacy/words.fr.ts";
 import { problems } from "./fr/problems.ts";
 import { reasons } from "./fr/reasons.ts";
-import { roles } from "../features/people/words/roles.fr.ts";
 import { scans } from "../features/scans/words.fr.ts";
 import { signIn } from "../features/sign-in/words.fr.ts";
 import { toPrint } from "../features/jobs/words/to-print.fr.ts";
-import { units } from "../features/people/words/units.fr.ts";
-import { visits } from "../features/people/words/visits.fr.ts";
 import type { Translation } from "./shape.ts";
 
 export const fr: Translation<Words> = {
   ...system,
-  ...accounts,
-  ...personFieldWords,
+  ...people,
   ...acts,
   ...adding,
   ...admin,
@@ -87,11 +82,8 @@ export const fr: Translation<Words> = {
   ...privacy,
   ...problems,
   ...reasons,
-  ...roles,
   ...signIn,
   ...toPrint,
-  ...units,
-  ...visits,
   ...orders,
   ...copiers,
   ...scans,

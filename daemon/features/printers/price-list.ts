@@ -12,8 +12,7 @@ import {
   type Table,
   tableOf,
 } from "../../runtime/sheets/table.ts";
-
-export const priceFields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const;
+import { priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 
 const heads: Readonly<Record<PriceField, string>> = {

@@ -6,7 +6,7 @@ import { say } from "../../../words/index.ts";
 import { pageAddress } from "../../../runtime/addresses.ts";
 import type { guestRoutes } from "../routes/guests.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { userView } from "./users.ts";
+import { userView } from "../user-view.ts";
 import type { PeopleContext } from "../service.ts";
 import { creditSize } from "../../../http/approvals/act-size.ts";
 

@@ -1,19 +1,15 @@
 // A user's account in the portal, and the list of printers.
-import { defined } from "../../../domain/defined.ts";
-import { pricesFor, sidePrices } from "../../../domain/price.ts";
-import type { Printer, Queue } from "../../../domain/printing.ts";
+import type { Core } from "../../../core.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
 import type { User } from "../../../domain/user.ts";
-import { ownFields, pickFields } from "../../../domain/person-fields.ts";
 import { giveCode } from "../codes.ts";
-import type { MeView, MyPrinterView, myRoutes } from "../routes/me.ts";
-import { creditParts } from "../../credit/credit-parts.ts";
-import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
+import type { myRoutes } from "../routes/me.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { queueAddresses } from "../../printers/addresses.ts";
 import { endSessions } from "../../sign-in/sessions.ts";
 import type { PeopleContext } from "../service.ts";
+import { meView, myPrinterView, ownPrices } from "../me-view.ts";
 
 export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
   "GET /api/v1/me": (deps, { me }) => meView(deps, me),
@@ -86,64 +82,9 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
 };
 
 /** Directory that knows the password of a user who has none here. */
-const directoryOf = ({ accounting }: PeopleContext, { password, sources = [] }: User): Source | undefined =>
+const directoryOf = ({ accounting }: Core, { password, sources = [] }: User): Source | undefined =>
   password !== undefined
     ? undefined
     : sources
         .map(({ name }) => accounting.ask({ name: "source", source: name }))
         .find((source) => source?.kind === "directory");
-
-function meView(deps: PeopleContext, user: User): MeView {
-  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
-  const { login, name, limited, release, department, language } = user;
-  return {
-    login,
-    name,
-    limited,
-    release,
-    titlesHidden: user.titlesHidden ?? false,
-    moreTime: user.moreTime ?? false,
-    ...defined({ department }),
-    ...pickFields(user, ownFields),
-    ...defined({ language }),
-    cards: user.cards.length,
-    code: user.code !== undefined,
-    pin: user.pin !== undefined,
-    documentBytes: deps.config.spool.maxDocumentBytes,
-    documentFormats: [...deps.documentFormats],
-    balance: userCredit?.balance ?? 0,
-    reserved: userCredit?.reserved ?? 0,
-    spendable: userCredit?.spendable ?? 0,
-    ...creditParts(userCredit),
-  };
-}
-
-function ownPrices(
-  { accounting, clock }: PeopleContext,
-  me: User,
-  printer: Printer,
-): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
-  const profile = accounting.ask({ name: "price", price: printer.price });
-  if (!profile) return {};
-  const { mono, color, sheet } = sidePrices(pricesFor(profile, clock.now(), me.groups));
-  return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };
-}
-
-function myPrinterView(
-  printer: Printer,
-  queues: readonly Queue[],
-  conditions: readonly PrinterCondition[],
-): MyPrinterView {
-  const { name, title, capabilities } = printer;
-  const condition = conditions.find((one) => one.name === name);
-  return {
-    name,
-    ...defined({ title }),
-    ...(capabilities
-      ? { makeModel: capabilities.makeModel, color: capabilities.color, duplex: capabilities.duplex }
-      : {}),
-    state: condition?.state ?? "unknown",
-    reasons: [...(condition?.reasons ?? [])],
-    queues: queues.filter(({ printers }) => printers.includes(name)).map((queue) => queue.name),
-  };
-}

@@ -2,7 +2,7 @@
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { myCardRoutes } from "../routes/my-cards.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { addCard, cardOf } from "./users.ts";
+import { addCard, cardOf } from "../cards.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const myCardHandlers: Handlers<typeof myCardRoutes, PeopleContext> = {

@@ -1,22 +1,20 @@
 // Users: adding, changing, closing; their credentials.
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type UnitKind, unitKinds } from "../../../domain/unit.ts";
-import type { PersonSource, RoleScope, User } from "../../../domain/user.ts";
-import { personFieldNames, pickFields } from "../../../domain/person-fields.ts";
 import { closePerson } from "../closing.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { Outcome } from "../../../state/commands.ts";
 import type { userRoutes, UserView } from "../routes/users.ts";
-import { creditParts } from "../../credit/credit-parts.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { asked, cursorOf } from "../../../http/lists.ts";
 import { personalUri } from "../../printers/addresses.ts";
 import { endSessions } from "../../sign-in/sessions.ts";
 import { noSuchUser, withAnybody, withUser } from "../../../http/find-user.ts";
 import type { PeopleContext } from "../service.ts";
+import { userView } from "../user-view.ts";
+import { addCard } from "../cards.ts";
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (deps, { body, by, me }) => {
@@ -178,76 +176,5 @@ export function unitAsked(
   return unit ? { unit } : {};
 }
 
-/** Adds a card; one that belongs to another person is refused, and administrators are told. */
-export async function addCard(
-  deps: PeopleContext,
-  { id: user }: User,
-  by: Actor,
-  { number, endsAt }: { readonly number: string; readonly endsAt?: number },
-): Promise<Outcome<"add-card">> {
-  const card = cardOf(deps, number);
-  const end = endsAt === undefined ? {} : { endsAt };
-  const outcome = await deps.accounting.propose({ name: "add-card", by, user, ...card, ...end });
-  deps.cardClaims.heard(outcome, { user, ...card });
-  return outcome;
-}
-
-/** Index of a card, and its last characters, by which its owner knows it. */
-export const cardOf = (deps: PeopleContext, number: string): { index: string; ends: string } => ({
-  index: deps.secrets.cardIndex(number),
-  ends: number.slice(-2).toUpperCase(),
-});
-
 const viewed = (deps: PeopleContext, outcome: Outcome<"add-user">): UserView | Refusal =>
   isRefusal(outcome) ? outcome : userView(deps, outcome);
-
-const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
-  ...(sites ? { sites: [...sites] } : {}),
-  ...(departments ? { departments: [...departments] } : {}),
-});
-
-/** Optional fields outside the table of the profile, those that the person has. */
-function optionalFieldsView({ accounting }: PeopleContext, user: User): Partial<UserView> {
-  const { logins, kind, endsAt, leavingSince, sources } = user;
-  const sourceOf = ({ name, fields }: PersonSource) => {
-    const source = accounting.ask({ name: "source", source: name });
-    return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
-  };
-  return {
-    ...(logins === undefined ? {} : { logins: [...logins] }),
-    ...(kind === "guest" ? { guest: true as const } : {}),
-    ...defined({ endsAt, leavingSince }),
-    ...(sources === undefined ? {} : { sources: sources.flatMap(sourceOf) }),
-  };
-}
-
-/** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
-export function userView(deps: PeopleContext, user: User): UserView {
-  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
-  return {
-    id: user.id,
-    login: user.login,
-    name: user.name,
-    limited: user.limited,
-    release: user.release,
-    titlesHidden: user.titlesHidden ?? false,
-    moreTime: user.moreTime ?? false,
-    roles: [...(user.roles ?? [])],
-    ...pickFields(user, personFieldNames),
-    groups: [...(user.groups ?? [])],
-    ...(user.scope === undefined ? {} : { scope: scopeView(user.scope) }),
-    ...optionalFieldsView(deps, user),
-    cards: user.cards.length,
-    code: user.code !== undefined,
-    pin: user.pin !== undefined,
-    password: user.password !== undefined,
-    ...(deps.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
-    closed: user.closed,
-    version: user.version ?? 1,
-    balance: userCredit?.balance ?? 0,
-    reserved: userCredit?.reserved ?? 0,
-    spendable: userCredit?.spendable ?? 0,
-    ...creditParts(userCredit),
-    overdraft: user.overdraft ?? 0,
-  };
-}

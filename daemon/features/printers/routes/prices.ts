@@ -110,3 +110,5 @@ export const priceRoutes = defineRoutes({
     answer: done,
   },
 });
+
+export const priceFields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const;

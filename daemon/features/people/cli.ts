@@ -1,0 +1,5 @@
+// All commands of people.
+export { credentialCommands } from "./cli/credentials.ts";
+export { guestCommands } from "./cli/guests.ts";
+export { unitCommands } from "./cli/units.ts";
+export { userCommands } from "./cli/users.ts";

@@ -1,0 +1,66 @@
+// A user's own account and printers as the portal shows them.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { pricesFor, sidePrices } from "../../domain/price.ts";
+import type { Printer, Queue } from "../../domain/printing.ts";
+import type { User } from "../../domain/user.ts";
+import { ownFields, pickFields } from "../../domain/person-fields.ts";
+import type { MeView, MyPrinterView } from "./routes/me.ts";
+import { creditParts } from "../credit/credit-parts.ts";
+import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import type { PeopleContext } from "./service.ts";
+
+export function meView(deps: PeopleContext, user: User): MeView {
+  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
+  const { login, name, limited, release, department, language } = user;
+  return {
+    login,
+    name,
+    limited,
+    release,
+    titlesHidden: user.titlesHidden ?? false,
+    moreTime: user.moreTime ?? false,
+    ...defined({ department }),
+    ...pickFields(user, ownFields),
+    ...defined({ language }),
+    cards: user.cards.length,
+    code: user.code !== undefined,
+    pin: user.pin !== undefined,
+    documentBytes: deps.config.spool.maxDocumentBytes,
+    documentFormats: [...deps.documentFormats],
+    balance: userCredit?.balance ?? 0,
+    reserved: userCredit?.reserved ?? 0,
+    spendable: userCredit?.spendable ?? 0,
+    ...creditParts(userCredit),
+  };
+}
+
+export function ownPrices(
+  { accounting, clock }: Core,
+  me: User,
+  printer: Printer,
+): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
+  const profile = accounting.ask({ name: "price", price: printer.price });
+  if (!profile) return {};
+  const { mono, color, sheet } = sidePrices(pricesFor(profile, clock.now(), me.groups));
+  return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };
+}
+
+export function myPrinterView(
+  printer: Printer,
+  queues: readonly Queue[],
+  conditions: readonly PrinterCondition[],
+): MyPrinterView {
+  const { name, title, capabilities } = printer;
+  const condition = conditions.find((one) => one.name === name);
+  return {
+    name,
+    ...defined({ title }),
+    ...(capabilities
+      ? { makeModel: capabilities.makeModel, color: capabilities.color, duplex: capabilities.duplex }
+      : {}),
+    state: condition?.state ?? "unknown",
+    reasons: [...(condition?.reasons ?? [])],
+    queues: queues.filter(({ printers }) => printers.includes(name)).map((queue) => queue.name),
+  };
+}

@@ -1,0 +1,8 @@
+// Tous les textes français des personnes.
+import { accounts } from "./words/accounts.fr.ts";
+import { personFieldWords } from "./words/person-fields.fr.ts";
+import { roles } from "./words/roles.fr.ts";
+import { units } from "./words/units.fr.ts";
+import { visits } from "./words/visits.fr.ts";
+
+export const words = { ...accounts, ...personFieldWords, ...roles, ...units, ...visits };
