@@ -111,4 +111,5 @@ export const priceRoutes = defineRoutes({
   },
 });
 
+/** The columns that an imported list of prices can have. */
 export const priceFields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const;
