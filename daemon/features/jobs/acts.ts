@@ -1,4 +1,5 @@
 // Carries out a bulk act on jobs.
+import type { Core } from "../../core.ts";
 import type { CommandId, JobId, UserId } from "../../domain/ids.ts";
 import { unexplained } from "../../domain/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -69,7 +70,7 @@ async function actOnJob(
 
 const nothing = (outcome: object): 0 | Refusal => (isRefusal(outcome) ? outcome : 0);
 
-const jobName = ({ accounting }: JobsContext, id: JobId): string => {
+const jobName = ({ accounting }: Core, id: JobId): string => {
   const job = accounting.ask({ name: "job", id });
   return job?.sender.user === undefined ? String(job?.number ?? id) : job.title || String(job.number);
 };

@@ -12,12 +12,12 @@ import { sentence } from "../../words/refusals.ts";
 import { mayKeepColor } from "../../printing/jobs/colors.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import type { JobsContext } from "./service.ts";
+import type { Core } from "../../core.ts";
 import { printerName, titleOf } from "../../http/printer-titles.ts";
 
 /** The cheapest first, of those that print it now and as it is; where it cannot come out last, each with why. */
 export function printersForJob(
-  deps: JobsContext,
+  deps: Core,
   job: Job,
   language: Language,
   conditions: readonly PrinterCondition[],
@@ -50,7 +50,7 @@ export function printersForJob(
 
 /** Price in black at a printer that refuses only the colours. */
 function inBlack(
-  { accounting }: JobsContext,
+  { accounting }: Core,
   job: Job,
   printer: PrinterName,
   refusal: Refusal,
@@ -63,7 +63,7 @@ function inBlack(
 
 /** Effect of the place's rules there: what they change, and the cheaper printer that they suggest. */
 function ruledAt(
-  { accounting }: JobsContext,
+  { accounting }: Core,
   job: Job,
   printer: PrinterName,
   { ruled, total }: Quote,
@@ -94,7 +94,7 @@ export const standsStill = (state: string): boolean => state === "stopped" || st
 
 /** Differences in the print, with the words of the screen beside that printer. */
 function otherwise(
-  { accounting }: JobsContext,
+  { accounting }: Core,
   job: Job,
   printer: PrinterName,
   quote: Quote,
@@ -117,7 +117,7 @@ export const stateOf = (conditions: readonly PrinterCondition[], printer: Printe
   conditions.find(({ name }) => name === printer)?.state ?? "unknown";
 
 /** Amount that a user's credit lacks of a price, if any. */
-export function missingOf(deps: JobsContext, user: UserId | undefined, total: Money): { missing?: number } {
+export function missingOf(deps: Core, user: UserId | undefined, total: Money): { missing?: number } {
   const userCredit = user === undefined ? undefined : deps.accounting.ask({ name: "user-credit", user });
   return userCredit?.limited && total > userCredit.spendable ? { missing: total - userCredit.spendable } : {};
 }

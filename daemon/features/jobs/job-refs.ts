@@ -7,6 +7,8 @@ import type { JobRow } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Core } from "../../core.ts";
 
+import type { User } from "../../domain/user.ts";
+
 /** `box`: as `boxOf` names it. */
 export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
 
@@ -64,4 +66,24 @@ export function jobId(deps: Core, ref: JobRef): JobId | undefined {
       ? deps.accounting.ask({ name: "ended-job", number: ref.number })
       : undefined;
   return liveJob(deps, ref)?.id ?? just?.job.id ?? endedByNumber(deps, ref)[0]?.job;
+}
+
+/** Finds exactly one ended job: with a number that several jobs had, another user would be paid. */
+export function endedId(deps: Core, ref: JobRef): JobId | Refusal {
+  if ("number" in ref && endedByNumber(deps, ref).length > 1)
+    return refuse("job-not-possible", { number: ref.number });
+  return jobId(deps, ref) ?? unknownJob(ref);
+}
+
+export function withJob<A>(deps: Core, ref: JobRef, act: (job: Job) => A): A | Refusal {
+  const job = liveJob(deps, ref);
+  if (job) return act(job);
+  const id = jobId(deps, ref);
+  return id && deps.books.endedJob(id) ? refuse("job-not-found") : unknownJob(ref);
+}
+
+/** Hides jobs of other users as if they did not exist. */
+export function withMine<A>(deps: Core, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
+  const job = liveJob(deps, ref);
+  return job?.sender.user === me.id ? act(job) : unknownJob(ref);
 }

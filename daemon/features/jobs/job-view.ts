@@ -15,6 +15,8 @@ import type { JobView } from "./routes/jobs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
 import { boxOf } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
+import type { JobField } from "../../domain/job-field.ts";
+import type { JobFieldView } from "./routes/job-fields.ts";
 
 /** Names the box that prints a job in place of the one that has its document: only that box knows how it goes. */
 function atSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
@@ -77,7 +79,7 @@ function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impr
 
 /** A job that has just ended, before the ledger has it. Only its row knows the activity that was charged. */
 export const justEndedView = (
-  deps: JobsContext,
+  deps: Core,
   { job: { activity: _named, ...job }, review, ...how }: EndedJob,
 ): JobView => ({
   ...described(deps, job),
@@ -87,7 +89,7 @@ export const justEndedView = (
 });
 
 const toReview = (
-  { books }: JobsContext,
+  { books }: Core,
   job: JobId,
   reservation?: ReservationId,
   review?: string,
@@ -95,7 +97,7 @@ const toReview = (
 
 /** An ended job as the API shows it, from its row in the ledger. */
 export const endedView = (
-  deps: JobsContext,
+  deps: Core,
   { job, ended, at, queue, title, named, strength, ...row }: JobRow,
 ): JobView => ({
   id: job,
@@ -167,3 +169,11 @@ function described(deps: Core, job: Job): Omit<JobView, "held"> {
     ...(document ? { format: document.format, bytes: document.bytes } : {}),
   };
 }
+
+/** An extra field of jobs as the API shows it. */
+export const fieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
+  name,
+  title,
+  required,
+  ...defined({ choices: choices && [...choices] }),
+});

@@ -1,4 +1,4 @@
-// Print options in the API: those of a printer, those to choose from for a waiting job, and a change of them.
+// Print options in the API: those to choose from for a waiting job, and a change of them.
 import type { Ticket } from "../../domain/document.ts";
 import type { Job } from "../../domain/job.ts";
 import {
@@ -10,20 +10,20 @@ import {
 import type { Capabilities } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { OptionChoiceView } from "../printers/routes/print-options.ts";
-import type { JobsContext } from "./service.ts";
+import type { Core } from "../../core.ts";
 
-function printersOf({ accounting }: Pick<JobsContext, "accounting">, job: Job): readonly Capabilities[] {
+function printersOf({ accounting }: Pick<Core, "accounting">, job: Job): readonly Capabilities[] {
   const names = accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
   return names.flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities ?? []);
 }
 
 /** Lists the options that the printers of a job's queue have, with the job's values. */
-export const listJobOptions = (deps: Pick<JobsContext, "accounting">, job: Job): OptionChoiceView[] =>
+export const listJobOptions = (deps: Pick<Core, "accounting">, job: Job): OptionChoiceView[] =>
   optionChoices(job.ticket, printersOf(deps, job));
 
 /** Returns the ticket with these values, or refuses one that no printer of the job's queue has. */
 export const changeJobOptions = (
-  deps: Pick<JobsContext, "accounting">,
+  deps: Pick<Core, "accounting">,
   job: Job,
   values: OptionValues,
 ): Ticket | Refusal =>

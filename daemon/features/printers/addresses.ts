@@ -1,10 +1,14 @@
 // The addresses at which computers reach the queues, shared and personal.
+import type { Actor } from "../../domain/ledger.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { PrintersContext } from "./service.ts";
+import type { User } from "../../domain/user.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { personalName } from "../../domain/printing.ts";
 
 /** More devices than anybody prints from; each is a key to the account. */
-export const mostAddresses = 20;
+const mostAddresses = 20;
 
 /** Over TLS where the box has it: the token is all there is to it. */
 export async function personalUri(
@@ -16,7 +20,7 @@ export async function personalUri(
   return printAddress(ipps ?? ipp, queue, token);
 }
 
-export function filesAt(
+function filesAt(
   queue: string,
   token: string,
 ): { profile: string; scripts: { shell: string; powershell: string } } {
@@ -37,4 +41,33 @@ export async function queueAddresses({
   return accounting
     .ask({ name: "queues" })
     .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
+}
+
+/** Gives one of a user's devices its own address of a queue. Only the hash of its token is stored. */
+export async function addPersonalAddress(
+  deps: PrintersContext,
+  me: User,
+  { queue, device }: { readonly queue: QueueName; readonly device: string },
+  by: Actor,
+) {
+  const { accounting, secrets } = deps;
+  if (accounting.ask({ name: "queue-tokens", user: me.id }).length >= mostAddresses)
+    return refuse("too-many-addresses", { most: mostAddresses });
+  const token = secrets.newToken();
+  const id = secrets.tokenHash(token);
+  const made = await accounting.propose({
+    name: "add-queue-token",
+    by,
+    user: me.id,
+    hash: id,
+    queue,
+    device,
+  });
+  if (isRefusal(made)) return made;
+  return {
+    id,
+    uri: await personalUri(deps, queue, token),
+    name: personalName(queue, me.login),
+    ...filesAt(queue, token),
+  };
 }

@@ -1,12 +1,23 @@
 // Printers, queues and prices as the API shows them.
+import { fill, type Language } from "../../words/index.ts";
 import { optionNames, valuesOffered } from "../../domain/option-choices.ts";
-import type { Capabilities } from "../../domain/printing.ts";
+import type { Capabilities, Printer, Queue, SnmpReader } from "../../domain/printing.ts";
 import type { PrinterView } from "./routes/printers.ts";
+import { defined } from "../../domain/defined.ts";
+import { trustedCapabilities } from "../../domain/format-support.ts";
+import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import { zero } from "../../domain/money.ts";
+import { type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
+import type { PriceView } from "./routes/prices.ts";
+import { dayAt } from "../../runtime/days.ts";
+import type { Core } from "../../core.ts";
+import type { QueueDriverView } from "./routes/drivers.ts";
+import { printAddress } from "../../runtime/addresses.ts";
+import type { QueueView } from "./routes/queues.ts";
+import type { ZoneFinding } from "../network/zone-check.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
-export function printerOptionsView(
-  printer: Capabilities,
-): Pick<PrinterView, "finishes" | "options" | "loaded"> {
+function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {
   const entries = optionNames
     .map((name) => [name, [...valuesOffered([printer], name)]] as const)
     .filter(([, values]) => values.length > 0);
@@ -16,4 +27,134 @@ export function printerOptionsView(
     ...(entries.length > 0 ? { options } : {}),
     ...(printer.loaded ? { loaded: [...printer.loaded] } : {}),
   };
+}
+
+const shown = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
+
+export function printerView(printer: Printer, conditions: readonly PrinterCondition[]): PrinterView {
+  const { capabilities, evidence, countsNothing, snmp } = printer;
+  const condition = conditions.find((one) => one.name === printer.name);
+  return {
+    name: printer.name,
+    uri: printer.uri,
+    price: printer.price,
+    ...defined({ title: printer.title, comment: printer.comment, site: printer.site }),
+    ...(printer.open
+      ? {
+          hours: printer.open.hours.map(({ days, ...hours }) => ({
+            ...hours,
+            ...(days ? { days: [...days] } : {}),
+          })),
+        }
+      : {}),
+    ...(printer.cleared ? { cleared: true as const } : {}),
+    ...(printer.groups ? { groups: [...printer.groups] } : {}),
+    ...(printer.pinNeeded ? { pinNeeded: true as const } : {}),
+    ...(printer.accounting
+      ? { accounting: { make: printer.accounting.make, ...defined({ payers: printer.accounting.payers }) } }
+      : {}),
+    version: printer.version ?? 1,
+    ...(capabilities
+      ? {
+          ...(capabilities.makeModel === "" ? {} : { makeModel: capabilities.makeModel }),
+          formats: [...capabilities.formats],
+          color: capabilities.color,
+          duplex: capabilities.duplex,
+          ...printerOptionsView(capabilities),
+          ...(capabilities.passesOn ? { passesOn: true } : {}),
+          ...(capabilities.askedAt === 0 ? {} : { askedAt: capabilities.askedAt }),
+        }
+      : {}),
+    ...(evidence ? { evidence } : {}),
+    ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
+    ...(countsNothing ? { countsNothing } : {}),
+    ...(snmp ? { snmp: shown(snmp) } : {}),
+    state: condition?.state ?? "unknown",
+    reasons: [...(condition?.reasons ?? []), ...(condition?.snmp ? [condition.snmp] : [])],
+    supplies: (condition?.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
+    ...(condition?.paperLevels ? { paperLevels: [...condition.paperLevels] } : {}),
+  };
+}
+
+export function priceView({ clock, zone }: Pick<Core, "clock" | "zone">, profile: PriceProfile): PriceView {
+  const now = clock.now();
+  const { name, version = 1, ...prices } = pricesAt(profile, now);
+  const { next } = profile;
+  const coming =
+    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...pricesView(next) } } : {};
+  return { name, version, ...pricesView(prices), ...coming };
+}
+
+const pricesView = ({
+  mono,
+  color,
+  sizes,
+  duplex = 1000,
+  sheet = zero,
+  finishing = zero,
+  finishes = {},
+  paperTypes = {},
+  copier = {},
+  groups = {},
+  vat = 0,
+}: Prices): Omit<PriceView, "name" | "version" | "next"> => ({
+  mono,
+  color,
+  sizes: { ...sizes },
+  duplex,
+  sheet,
+  finishing,
+  finishes: { ...finishes },
+  paperTypes: { ...paperTypes },
+  copier: { ...copier },
+  groups: { ...groups },
+  vat,
+});
+
+/** The fields of a queue's view that say whether it passes originals. */
+function originalsView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
+  if (!driver) return raw ? { raw } : {};
+  return {
+    driver: {
+      ...driver,
+      printers: driver.printers.map(({ name }) => name).filter((name) => printers.includes(name)),
+    },
+  };
+}
+
+export function queueView(deps: Core, queue: Queue, ipp: string): QueueView {
+  return {
+    name: queue.name,
+    mode: queue.mode,
+    printers: [...queue.printers],
+    ...(queue.title ? { title: queue.title } : {}),
+    trustedComputers: [...(queue.trustedComputers ?? [])],
+    release: queue.release ?? "manual",
+    least: queue.leastStrength,
+    tell: queue.tell,
+    closed: queue.closed ?? false,
+    paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
+    ...originalsView(queue),
+    default: deps.accounting.ask({ name: "default-queue" })?.name === queue.name,
+    defaults: queue.defaults ?? {},
+    uri: printAddress(ipp, queue.name),
+    version: queue.version ?? 1,
+  };
+}
+
+export function zoneFindingView(
+  { service, problem, host = "" }: ZoneFinding,
+  domain: string,
+  language: Language,
+) {
+  const facts = {
+    domain,
+    host,
+    queue: service?.name ?? "",
+    type: service?.type ?? "",
+    port: String(service?.port ?? ""),
+  };
+  const key =
+    problem === undefined ? (service ? "zone.found" : "zone.browse.found") : (`zone.${problem}` as const);
+  return { ok: problem === undefined, sentence: fill(language, key, facts) };
 }

@@ -1,15 +1,12 @@
 // Delegations, for their owners and for operators; and the documents that they open.
-import type { Delegation } from "../../../domain/delegation.ts";
+import type { Core } from "../../../core.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
-import type { delegationRoutes, DelegationsView } from "../routes/delegations.ts";
-import { beginningOf, dayAt } from "../../../runtime/days.ts";
+import type { delegationRoutes } from "../routes/delegations.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { myJobView } from "./my-jobs.ts";
+import { myJobView } from "../my-job-view.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { JobsContext } from "../service.ts";
+import { delegationsOf, end, give } from "../delegations.ts";
 
 export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> = {
   "GET /api/v1/users/{login}/delegations": (deps, { params }) =>
@@ -41,53 +38,5 @@ export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> 
   },
 };
 
-const nameOf = ({ accounting }: JobsContext, id: UserId | undefined): string =>
+const nameOf = ({ accounting }: Core, id: UserId | undefined): string =>
   (id === undefined ? undefined : accounting.ask({ name: "user", id })?.name) ?? "";
-
-interface DelegationRequest {
-  readonly to: string;
-  /** Last day. */
-  readonly until: string;
-  readonly by: Actor;
-}
-
-function give(
-  deps: JobsContext,
-  user: User,
-  { to, until, by }: DelegationRequest,
-): Promise<DelegationsView | Refusal> | Refusal {
-  return withUser(deps, to, async (assistant) => {
-    const endsAt = endOf(until, deps.zone);
-    const given = await deps.accounting.propose({
-      name: "set-delegation",
-      by,
-      user: user.id,
-      to: assistant.id,
-      endsAt,
-    });
-    return isRefusal(given) ? given : delegationsOf(deps, user);
-  });
-}
-
-const end = (deps: JobsContext, user: User, to: string, by: Actor) =>
-  withUser(deps, to, (assistant) =>
-    deps.accounting.propose({ name: "remove-delegation", by, user: user.id, to: assistant.id }),
-  );
-
-/** A day and a half after midnight is the next day. */
-const endOf = (day: string, zone: string): number =>
-  beginningOf(dayAt(beginningOf(day, zone) + 36 * 60 * 60_000, zone), zone);
-
-function delegationsOf(deps: JobsContext, { id }: User): DelegationsView {
-  const all = deps.accounting.ask({ name: "delegations", user: id });
-  const views = (of: (delegation: Delegation) => UserId | undefined): DelegationsView["given"] =>
-    all.flatMap((delegation) => {
-      const other = of(delegation);
-      const user = other && deps.accounting.ask({ name: "user", id: other });
-      return user ? [{ login: user.login, name: user.name, until: delegation.endsAt }] : [];
-    });
-  return {
-    given: views(({ from, to }) => (from === id ? to : undefined)),
-    received: views(({ from, to }) => (to === id ? from : undefined)),
-  };
-}

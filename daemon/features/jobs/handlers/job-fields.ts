@@ -1,12 +1,10 @@
 // Extra fields on jobs, as administrators define them.
-import { defined } from "../../../domain/defined.ts";
-import type { JobField } from "../../../domain/job-field.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { jobFieldRoutes, JobFieldView } from "../routes/job-fields.ts";
+import type { jobFieldRoutes } from "../routes/job-fields.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { JobsContext } from "../service.ts";
+import { fieldView } from "../job-view.ts";
 
-export const jobFieldHandlers: Handlers<typeof jobFieldRoutes, JobsContext> = {
+export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
   "GET /api/v1/job-fields": ({ accounting }) => ({
     fields: accounting.ask({ name: "job-fields" }).map(fieldView),
   }),
@@ -16,11 +14,3 @@ export const jobFieldHandlers: Handlers<typeof jobFieldRoutes, JobsContext> = {
     return isRefusal(set) ? set : { fields: set.fields.map(fieldView) };
   },
 };
-
-/** An extra field of jobs as the API shows it. */
-export const fieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
-  name,
-  title,
-  required,
-  ...defined({ choices: choices && [...choices] }),
-});

@@ -3,7 +3,8 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { myCloudRoutes } from "../routes/my-clouds.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { myJobView, queueFor } from "./my-jobs.ts";
+import { queueFor } from "../my-documents.ts";
+import { myJobView } from "../my-job-view.ts";
 import type { JobsContext } from "../service.ts";
 
 export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {

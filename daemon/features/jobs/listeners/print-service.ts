@@ -83,15 +83,6 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       : { job, state: job.state, reasons: job.reasons };
   };
 
-  const first = async <T>(take: () => Promise<T>): Promise<T> => {
-    const goOn = giveWay();
-    try {
-      return await take();
-    } finally {
-      goOn();
-    }
-  };
-
   const change: PrintService["change"] = async (id, what, by) => {
     await intake.whenSettled(id);
     const changed = await accounting.propose({ name: "change-job", job: id, ...what, by });
@@ -176,7 +167,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     propose: (command) => accounting.propose(command),
     submit: (submission, format, document) =>
       toldTo(submission, () =>
-        first(async () =>
+        withPriority(giveWay, async () =>
           intake.submit(
             await sealed(submission),
             format as DocumentFormat,
@@ -187,7 +178,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     open: (submission) => toldTo(submission, async () => intake.open(await sealed(submission))),
     receive: (id, format, document, last) =>
       toldTo(intake.fresh(id), () =>
-        first(() =>
+        withPriority(giveWay, () =>
           intake.receive(
             id,
             format as DocumentFormat,
@@ -293,3 +284,13 @@ const tellingRefusals =
       })
       .catch((error: unknown) => log.warn("a refusal was not told", { error, refused: outcome.refused }));
   };
+
+/** Runs `take` while the inspection of other documents is paused. */
+async function withPriority<T>(giveWay: PrintServiceParts["giveWay"], take: () => Promise<T>): Promise<T> {
+  const resume = giveWay();
+  try {
+    return await take();
+  } finally {
+    resume();
+  }
+}

@@ -1,77 +1,13 @@
 // Printers around the box that are not set up yet, each with a suggested name, or the one it has.
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { say } from "../../../words/index.ts";
-import { reasonSentence } from "../../../words/reasons.ts";
-import type { discoveryRoutes, FoundPrinter } from "../routes/discovery.ts";
+import type { discoveryRoutes } from "../routes/discovery.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { PrintersContext } from "../service.ts";
-import { freeName } from "../../../domain/free-name.ts";
+import { found, probeAddress, searched } from "../discovery.ts";
 
 export const discoveryHandlers: Handlers<typeof discoveryRoutes, PrintersContext> = {
   "GET /api/v1/discovery/printers": async (deps, { query }) => ({
     printers: found(deps, await searched(deps.discovery, query)),
   }),
 
-  "POST /api/v1/discovery/printers": async (deps, { body, language }) => {
-    const heard = await deps.discovery.at(body.address);
-    if (heard === undefined) return refuse("bad-input", { field: "address", detail: "network-address" });
-    const printers = heard.flatMap(({ uri, printer }) =>
-      printer
-        ? [
-            {
-              name: printer.makeModel || uri,
-              uri,
-              model: printer.makeModel,
-              color: printer.color,
-              duplex: printer.duplex,
-            },
-          ]
-        : [],
-    );
-    const usable = found(deps, printers);
-    if (usable.length > 0) return { printers: usable };
-    // A whole address that no printer can have, and one of this box itself.
-    const [own] = heard.length === 1 ? heard : printers;
-    const refused = own && deps.printers.refuses(own.uri);
-    if (refused) return refused;
-    if (printers.length > 0) return { printers: [] };
-    // An address that answered tells more than a silent one.
-    const said = heard.find(({ trouble }) => trouble !== "printer-unreachable")?.trouble;
-    const why = said === undefined ? undefined : reasonSentence(language, said);
-    return {
-      printers: [],
-      sentence:
-        why === undefined
-          ? say(language, "discovery.silent")
-          : say(language, "discovery.no-printer", { why }),
-    };
-  },
-};
-
-const searched = (
-  discovery: PrintersContext["discovery"],
-  how: { readonly pluggedIn?: boolean; readonly announced?: boolean },
-) => (how.pluggedIn ? discovery.pluggedIn() : how.announced ? discovery.announced() : discovery.around());
-
-/** Announcement of a printer before it is set up. */
-type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
-
-/** This box announces queues itself; those are no printers to it. */
-function found(deps: PrintersContext, heard: readonly DiscoveredPrinter[]): FoundPrinter[] {
-  const known = deps.accounting.ask({ name: "printers" });
-  const taken = new Set<string>(known.map(({ name }) => name));
-  return heard.flatMap((printer): FoundPrinter[] => {
-    if (isRefusal(deps.printers.refuses(printer.uri))) return [];
-    const same = known.find(({ uri }) => placeOf(uri) === placeOf(printer.uri));
-    if (same) return [{ ...printer, suggested: same.name, added: same.name }];
-    const suggested = freeName(printer.place ?? printer.model ?? printer.name, taken);
-    taken.add(suggested);
-    return [{ ...printer, suggested }];
-  });
-}
-
-/** Host, port and path: the same printer with and without TLS. A serial number says more than where its cable is. */
-const placeOf = (uri: string): string => {
-  const { hostname, port, pathname, search } = new URL(uri.replace(/^ipps?:/i, "http:"));
-  return `${hostname}:${port === "" ? "631" : port}${search.startsWith("?serial=") ? search : pathname}`;
+  "POST /api/v1/discovery/printers": (deps, { body, language }) => probeAddress(deps, body.address, language),
 };

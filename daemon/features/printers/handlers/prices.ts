@@ -1,13 +1,11 @@
 // Price profiles.
-import { zero } from "../../../domain/money.ts";
-import { type PriceProfile, type Prices, pricesAt } from "../../../domain/price.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { PriceView, priceRoutes } from "../routes/prices.ts";
-import { beginningOf, dayAt } from "../../../runtime/days.ts";
+import type { priceRoutes } from "../routes/prices.ts";
+import { beginningOf } from "../../../runtime/days.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { PrintersContext } from "../service.ts";
+import { priceView } from "../views.ts";
 
-export const priceHandlers: Handlers<typeof priceRoutes, PrintersContext> = {
+export const priceHandlers: Handlers<typeof priceRoutes> = {
   "GET /api/v1/prices": (deps) => ({
     prices: deps.accounting.ask({ name: "prices" }).map((profile) => priceView(deps, profile)),
   }),
@@ -36,41 +34,3 @@ export const priceHandlers: Handlers<typeof priceRoutes, PrintersContext> = {
     });
   },
 };
-
-function priceView(
-  { clock, zone }: Pick<PrintersContext, "clock" | "zone">,
-  profile: PriceProfile,
-): PriceView {
-  const now = clock.now();
-  const { name, version = 1, ...prices } = pricesAt(profile, now);
-  const { next } = profile;
-  const coming =
-    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...pricesView(next) } } : {};
-  return { name, version, ...pricesView(prices), ...coming };
-}
-
-const pricesView = ({
-  mono,
-  color,
-  sizes,
-  duplex = 1000,
-  sheet = zero,
-  finishing = zero,
-  finishes = {},
-  paperTypes = {},
-  copier = {},
-  groups = {},
-  vat = 0,
-}: Prices): Omit<PriceView, "name" | "version" | "next"> => ({
-  mono,
-  color,
-  sizes: { ...sizes },
-  duplex,
-  sheet,
-  finishing,
-  finishes: { ...finishes },
-  paperTypes: { ...paperTypes },
-  copier: { ...copier },
-  groups: { ...groups },
-  vat,
-});

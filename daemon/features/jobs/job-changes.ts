@@ -1,0 +1,81 @@
+// Changes to a waiting job: its queue, its ticket and its owner's answers.
+import type { Actor } from "../../domain/ledger.ts";
+import type { Call } from "../../http/handler.ts";
+import type { myJobRoutes } from "./routes/my-jobs.ts";
+import type { PrinterName, QueueName } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "../../core.ts";
+import { laidOut, type PageLayout, type Ticket } from "../../domain/document.ts";
+import { type ChosenPaper, chosenPapers } from "../../domain/paper.ts";
+import { parseRanges } from "../../domain/ranges.ts";
+import { changeJobOptions } from "./print-options.ts";
+import { defined } from "../../domain/defined.ts";
+
+type JobChanges = Call<(typeof myJobRoutes)["PATCH /api/v1/me/jobs/{job}"]>["body"];
+
+/** Applies an owner's changes to the ticket, and records their answers to the job's questions. */
+export async function changeOwnJob(
+  core: Core,
+  job: Job,
+  changes: JobChanges,
+  by: Actor,
+): Promise<Job | Refusal> {
+  const { activity, agreed, confidential, asSent, fields, options = {}, ...choices } = changes;
+  const withOptions = changeJobOptions(core, job, options);
+  const changed = isRefusal(withOptions) ? withOptions : ticketOf({ ...job, ticket: withOptions }, choices);
+  if (isRefusal(changed)) return changed;
+  const { asSent: before, ...plain } = changed;
+  const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
+  return core.accounting.propose({
+    name: "change-job",
+    by,
+    job: job.id,
+    ticket,
+    ...defined({ confidential, fields, activity }),
+    ...(agreed ? { agreed } : {}),
+  });
+}
+
+/** Finds the queue for a printer: the current one if it has it, else the first that holds jobs. */
+export function queueOf({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
+  if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
+  const queues = accounting
+    .ask({ name: "queues" })
+    .filter(({ mode, printers }) => mode !== "tracked" && printers.includes(printer));
+  const queue =
+    queues.find(({ name }) => name === job.queue) ?? queues.find(({ mode }) => mode === "pull") ?? queues[0];
+  return queue?.name ?? refuse("no-such-thing", { kind: "printer", name: printer });
+}
+
+/** Ticket with the user's changes; page ranges are typed, and some of the pages must exist. */
+function ticketOf(
+  { ticket, document }: Job,
+  {
+    pages,
+    layout,
+    paper,
+    ...change
+  }: Partial<Pick<Ticket, "copies" | "color" | "sides" | "finishing">> & {
+    pages?: string;
+    layout?: PageLayout;
+    paper?: "own" | ChosenPaper;
+  },
+): Ticket | Refusal {
+  const changed = { ...onPaper(ticket, paper), ...change };
+  const { pageRanges, ...rest } = layout === undefined ? changed : laidOut(changed, layout);
+  if (pages === undefined) return pageRanges ? { ...rest, pageRanges } : rest;
+  const ranges = parseRanges(pages);
+  if (!ranges) return refuse("bad-input", { field: "pages", detail: "page-list" });
+  const last = document?.facts?.pages.length ?? Number.MAX_SAFE_INTEGER;
+  if (ranges.length === 0) return rest;
+  return ranges.some(([from]) => from <= last)
+    ? { ...rest, pageRanges: ranges }
+    : refuse("bad-input", { field: "pages", detail: "too-big", n: last });
+}
+
+function onPaper(ticket: Ticket, paper: "own" | ChosenPaper | undefined): Ticket {
+  if (paper === undefined) return ticket;
+  const { media: _, ...rest } = ticket;
+  return paper === "own" ? rest : { ...rest, media: chosenPapers[paper] };
+}

@@ -1,0 +1,57 @@
+// Prices several waiting jobs of one user together, at each printer that can print any of them.
+import type { Core } from "../../core.ts";
+import type { PrinterName, UserId } from "../../domain/ids.ts";
+import { isHeld, type Job } from "../../domain/job.ts";
+import { money } from "../../domain/money.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { effectField } from "../../domain/rule-effect.ts";
+import { missingOf, standsStill, stateOf } from "./job-printers.ts";
+import { type JobRef, liveJob } from "./job-refs.ts";
+import type { JobsContext } from "./service.ts";
+
+/** Sorts the printers by how many of the jobs they take, then running before stopped, then by price. */
+export function quoteJobs(deps: JobsContext, user: UserId, refs: readonly JobRef[]) {
+  const jobs = refs
+    .flatMap((ref) => liveJob(deps, ref) ?? [])
+    .filter((job) => job.sender.user === user && isHeld(job) && !deps.locks.of(job))
+    // Jobs print in the order in which they were sent.
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  const conditions = deps.printers.conditions();
+  const printers = new Set(
+    jobs.flatMap((job) => deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? []),
+  );
+  return [...printers]
+    .map((printer) => {
+      const quotes = quoteAtPrinter(deps, jobs, printer);
+      const total = money(quotes.reduce((sum, { price }) => sum + price, 0));
+      return {
+        printer,
+        state: stateOf(conditions, printer),
+        total,
+        ...missingOf(deps, user, total),
+        jobs: quotes,
+      };
+    })
+    .filter((place) => place.jobs.length > 0)
+    .sort(
+      (a, b) =>
+        b.jobs.length - a.jobs.length ||
+        Number(standsStill(a.state)) - Number(standsStill(b.state)) ||
+        a.total - b.total,
+    );
+}
+
+/** Leaves out the jobs that the printer refuses. A single job also gets the lines of its price. */
+function quoteAtPrinter({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
+  return jobs.flatMap((job) => {
+    const quote = accounting.ask({ name: "quote", job: job.id, printer });
+    if (isRefusal(quote)) return [];
+    return {
+      id: job.id,
+      number: job.number,
+      price: quote.total,
+      ...effectField(quote),
+      ...(jobs.length === 1 ? { lines: [...quote.lines] } : {}),
+    };
+  });
+}

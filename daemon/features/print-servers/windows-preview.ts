@@ -1,0 +1,46 @@
+// Reads the list of a Windows print server's queues, and suggests a name for each.
+import { decodeText } from "../../runtime/text.ts";
+import { type Language, say } from "../../words/index.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
+import { rowsOfJson, rowsOfSheet, windowsQueues } from "./windows-list.ts";
+import type { Core } from "../../core.ts";
+import { freeName } from "../../domain/free-name.ts";
+import { defined } from "../../domain/defined.ts";
+
+export async function previewWindowsQueues(core: Core, bytes: Uint8Array, language: Language) {
+  const listed = rowsOfJson(decodeText(bytes)) ?? (await sheetRows(core, bytes));
+  if (isRefusal(listed)) return listed;
+  const found = windowsQueues(listed);
+  if (found.length === 0) return refuse("bad-input", { field: "file", detail: "no-print-server" });
+  const printers = core.accounting.ask({ name: "printers" });
+  const taken = new Set<string>(
+    [...printers, ...core.accounting.ask({ name: "queues" })].map(({ name }) => name),
+  );
+  const lpdPort = core.settings.config.listen.lpd?.port;
+  return {
+    queues: found.map(({ why, ...queue }) => {
+      const added = printers.find(({ uri }) => uri === queue.uri)?.name;
+      const suggested = freeName(queue.name, taken);
+      taken.add(suggested);
+      return {
+        ...queue,
+        suggested,
+        ...defined({ added }),
+        ...(why === undefined ? {} : { sentence: say(language, `windows-server.why.${why}`) }),
+      };
+    }),
+    ...defined({ lpdPort }),
+  };
+}
+
+async function sheetRows({ clock }: Core, bytes: Uint8Array) {
+  const rows = await readSheetApart(once(bytes), clock);
+  return typeof rows === "string"
+    ? refuse("bad-input", { field: "file", detail: `list-${rows}` })
+    : rowsOfSheet(rows);
+}
+
+async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield bytes;
+}

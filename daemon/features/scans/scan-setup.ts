@@ -1,0 +1,96 @@
+// Changes the settings of scanning: the network folder and the scanners.
+import type { Actor } from "../../domain/ledger.ts";
+import type { Call } from "../../http/handler.ts";
+import type { routes } from "./routes.ts";
+import { defined } from "../../domain/defined.ts";
+import { type Scanner, type Scanning, serverOf, typedFolder } from "../../domain/scan.ts";
+import type { Core } from "../../core.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { ScannerName } from "../../domain/ids.ts";
+
+type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
+type ScannerSettings = Call<(typeof routes)["PUT /api/v1/scanning/scanners/{scanner}"]>["body"];
+
+/** Changes the settings that are given, and keeps the others. */
+export async function saveScanning(
+  core: Core,
+  { folder, version, ...changes }: ScanningSettings,
+  by: Actor,
+): Promise<Scanning | Refusal> {
+  const { version: _version, folder: before, ...kept } = core.accounting.ask({ name: "scanning" });
+  if (folder && isElsewhere(before, folder))
+    return refuse("bad-input", { field: "password", detail: "missing" });
+  const folderNow = folder ? folderOf(core, before, folder) : before;
+  const scanning = { ...kept, ...changes, ...defined({ folder: folderNow }) };
+  return core.accounting.propose({
+    name: "set-scanning",
+    by,
+    scanning,
+    ...defined({ version }),
+  });
+}
+
+/** Adds a scanner or changes it. An empty or false value removes that setting. */
+export async function saveScanner(
+  core: Core,
+  name: ScannerName,
+  { password, ...changes }: ScannerSettings,
+  by: Actor,
+): Promise<Scanner | Refusal> {
+  const { version = 0, ...scanning } = core.accounting.ask({ name: "scanning" });
+  const before = scanning.scanners.find((each) => each.name === name);
+  const ftpHash =
+    password === undefined ? before?.ftpHash : password === "" ? "" : await core.secrets.hashSecret(password);
+  const filled = Object.entries({ ...before, ...changes, ftpHash }).filter(
+    ([, value]) => value !== undefined && value !== "" && value !== false,
+  );
+  const scanner = { ...Object.fromEntries(filled), name } as Scanner;
+  const scanners = [...scanning.scanners.filter((each) => each !== before), scanner].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  );
+  const set = await core.accounting.propose({
+    name: "set-scanning",
+    by,
+    scanning: { ...scanning, scanners },
+    version,
+  });
+  return isRefusal(set) ? set : scanner;
+}
+
+export async function removeScanner(
+  core: Core,
+  name: ScannerName,
+  by: Actor,
+): Promise<{ done: true } | Refusal> {
+  const { version = 0, ...scanning } = core.accounting.ask({ name: "scanning" });
+  const scanners = scanning.scanners.filter((each) => each.name !== name);
+  if (scanners.length === scanning.scanners.length) return refuse("no-such-thing", { kind: "scanner", name });
+  const set = await core.accounting.propose({
+    name: "set-scanning",
+    by,
+    scanning: { ...scanning, scanners },
+    version,
+  });
+  return isRefusal(set) ? set : { done: true };
+}
+
+/** Says whether the saved password would go to another server. It must never: the owner of that server would learn it. */
+const isElsewhere = (
+  before: Scanning["folder"],
+  { path, password }: { readonly path: string; readonly password?: string },
+): boolean =>
+  before?.secret !== undefined &&
+  path !== "" &&
+  password === undefined &&
+  serverOf(before.path) !== serverOf(typedFolder(path));
+
+function folderOf(
+  { secrets }: Core,
+  before: Scanning["folder"],
+  { path, user, password }: { readonly path: string; readonly user?: string; readonly password?: string },
+): Scanning["folder"] {
+  if (path === "") return undefined;
+  const secret =
+    password === undefined ? before?.secret : password === "" ? undefined : secrets.seal(password);
+  return { path: typedFolder(path), user: user ?? before?.user ?? "", ...defined({ secret }) };
+}
