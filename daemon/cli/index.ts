@@ -18,15 +18,13 @@ import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../fe
 import { clusterCommands } from "../features/cluster/cli.ts";
 import { certificateCommand } from "../features/network/cli.ts";
 import { credentialCommands, guestCommands, unitCommands, userCommands } from "../features/people/cli.ts";
-import { delegationCommands } from "../features/jobs/cli/delegations.ts";
+import { delegationCommands, jobFieldCommand, jobCommands } from "../features/jobs/cli.ts";
 import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
 import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
-import { jobFieldCommand } from "../features/jobs/cli/job-fields.ts";
 import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
-import { jobCommands } from "../features/jobs/cli/jobs.ts";
 import { quotaCommands, rightCommands, ruleCommands } from "../features/limits/cli.ts";
 import { copierCommands } from "../features/copiers/cli.ts";
-import { scanCommands } from "../features/scans/cli/scans.ts";
+import { scanCommands } from "../features/scans/cli.ts";
 import { orderCommands } from "../features/print-room/cli.ts";
 import { withParsing } from "./parsing.ts";
 import {
@@ -40,10 +38,8 @@ import {
 } from "../features/credit/cli.ts";
 import { paymentCommands } from "../features/payments/cli.ts";
 import { privacyCommands } from "../features/privacy/cli.ts";
-import { priceCommands } from "../features/printers/cli/prices.ts";
-import { printerCommands } from "../features/printers/cli/printers.ts";
-import { printServerCommands } from "../features/print-servers/cli/print-servers.ts";
-import { queueCommands } from "../features/printers/cli/queues.ts";
+import { priceCommands, printerCommands, queueCommands } from "../features/printers/cli.ts";
+import { printServerCommands } from "../features/print-servers/cli.ts";
 import { reportCommand } from "../features/reports/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";

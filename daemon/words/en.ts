@@ -1,19 +1,15 @@
 // English. The source of the keys: every other catalogue is typed by this one.
 import { words as system } from "../features/system/words.en.ts";
 import { words as people } from "../features/people/words.en.ts";
-import { acts } from "../features/jobs/words/acts.en.ts";
-import { adding } from "../features/printers/words/adding.en.ts";
+import { words as jobs } from "../features/jobs/words.en.ts";
+import { words as printers } from "../features/printers/words.en.ts";
 import { admin } from "./en/admin.ts";
 import { words as integrations } from "../features/integrations/words.en.ts";
 import { words as cluster } from "../features/cluster/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { cli } from "./en/cli.ts";
-import { clouds } from "../features/jobs/words/clouds.en.ts";
 import { vouchers } from "../features/vouchers/words.en.ts";
 import { words as tills } from "../features/tills/words.en.ts";
-import { discovery } from "../features/printers/words/discovery.en.ts";
-import { documents } from "../features/jobs/words/documents.en.ts";
-import { drivers } from "../features/printers/words/drivers.en.ts";
 import { events } from "./en/events.ts";
 import { help } from "./en/help.ts";
 import { find } from "./en/find.ts";
@@ -30,34 +26,26 @@ import { orders } from "../features/print-room/words.en.ts";
 import { words as reports } from "../features/reports/words.en.ts";
 import { pages } from "./en/pages.ts";
 import { payments } from "../features/payments/words.en.ts";
-import { places } from "../features/printers/words/places.en.ts";
 import { portal } from "./en/portal.ts";
-import { printer } from "../features/printers/words/printer.en.ts";
-import { printOptions } from "../features/printers/words/print-options.en.ts";
 import { printServers } from "../features/print-servers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
 import { problems } from "./en/problems.ts";
 import { reasons } from "./en/reasons.ts";
 import { scans } from "../features/scans/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
-import { toPrint } from "../features/jobs/words/to-print.en.ts";
 
 export const en = {
   ...system,
   ...people,
-  ...acts,
-  ...adding,
+  ...jobs,
+  ...printers,
   ...admin,
   ...integrations,
   ...cluster,
   ...network,
   ...cli,
-  ...clouds,
   ...tills,
   ...vouchers,
-  ...discovery,
-  ...documents,
-  ...drivers,
   ...events,
   ...help,
   ...find,
@@ -72,16 +60,12 @@ export const en = {
   ...reports,
   ...pages,
   ...payments,
-  ...places,
   ...portal,
-  ...printer,
-  ...printOptions,
   ...printServers,
   ...privacy,
   ...problems,
   ...reasons,
   ...signIn,
-  ...toPrint,
   ...orders,
   ...copiers,
   ...scans,

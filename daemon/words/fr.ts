@@ -2,19 +2,15 @@
 import type { Words } from "./en.ts";
 import { words as system } from "../features/system/words.fr.ts";
 import { words as people } from "../features/people/words.fr.ts";
-import { acts } from "../features/jobs/words/acts.fr.ts";
-import { adding } from "../features/printers/words/adding.fr.ts";
+import { words as jobs } from "../features/jobs/words.fr.ts";
+import { words as printers } from "../features/printers/words.fr.ts";
 import { admin } from "./fr/admin.ts";
 import { words as integrations } from "../features/integrations/words.fr.ts";
 import { words as cluster } from "../features/cluster/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { cli } from "./fr/cli.ts";
-import { clouds } from "../features/jobs/words/clouds.fr.ts";
 import { vouchers } from "../features/vouchers/words.fr.ts";
 import { words as tills } from "../features/tills/words.fr.ts";
-import { discovery } from "../features/printers/words/discovery.fr.ts";
-import { documents } from "../features/jobs/words/documents.fr.ts";
-import { drivers } from "../features/printers/words/drivers.fr.ts";
 import { events } from "./fr/events.ts";
 import { help } from "./fr/help.ts";
 import { find } from "./fr/find.ts";
@@ -31,35 +27,27 @@ import { orders } from "../features/print-room/words.fr.ts";
 import { words as reports } from "../features/reports/words.fr.ts";
 import { pages } from "./fr/pages.ts";
 import { payments } from "../features/payments/words.fr.ts";
-import { places } from "../features/printers/words/places.fr.ts";
 import { portal } from "./fr/portal.ts";
-import { printer } from "../features/printers/words/printer.fr.ts";
-import { printOptions } from "../features/printers/words/print-options.fr.ts";
 import { printServers } from "../features/print-servers/words.fr.ts";
 import { privacy } from "../features/privacy/words.fr.ts";
 import { problems } from "./fr/problems.ts";
 import { reasons } from "./fr/reasons.ts";
 import { scans } from "../features/scans/words.fr.ts";
 import { signIn } from "../features/sign-in/words.fr.ts";
-import { toPrint } from "../features/jobs/words/to-print.fr.ts";
 import type { Translation } from "./shape.ts";
 
 export const fr: Translation<Words> = {
   ...system,
   ...people,
-  ...acts,
-  ...adding,
+  ...jobs,
+  ...printers,
   ...admin,
   ...integrations,
   ...cluster,
   ...network,
   ...cli,
-  ...clouds,
   ...tills,
   ...vouchers,
-  ...discovery,
-  ...documents,
-  ...drivers,
   ...events,
   ...help,
   ...find,
@@ -74,16 +62,12 @@ export const fr: Translation<Words> = {
   ...reports,
   ...pages,
   ...payments,
-  ...places,
   ...portal,
-  ...printer,
-  ...printOptions,
   ...printServers,
   ...privacy,
   ...problems,
   ...reasons,
   ...signIn,
-  ...toPrint,
   ...orders,
   ...copiers,
   ...scans,

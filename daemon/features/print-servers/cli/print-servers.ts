@@ -27,7 +27,7 @@ import { type Language, say } from "../../../words/index.ts";
 import { ProblemAnswer } from "../../../cli/client.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
 import { withWords } from "../../../cli/parsing.ts";
-import { describeClassOutcome, describeMembers, listedClass, withPools } from "./print-server-classes.ts";
+import { describeClassOutcome, describeMembers, listedClass, withPools } from "./classes.ts";
 import { table } from "../../../cli/table.ts";
 
 const modes = ["tracked", "direct", "pull"] as const;

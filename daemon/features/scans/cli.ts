@@ -1,10 +1,10 @@
 // Command `scan`: scanners, where scans go, and the latest of them.
-import { scanTargets } from "../../../domain/scan.ts";
-import { formatBytes } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { firstLineOfInput } from "../../../cli/input.ts";
-import { table } from "../../../cli/table.ts";
+import { scanTargets } from "../../domain/scan.ts";
+import { formatBytes } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { firstLineOfInput } from "../../cli/input.ts";
+import { table } from "../../cli/table.ts";
 
 export const scanCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("scan", say(language, "cli.help.scan"), (scan) =>

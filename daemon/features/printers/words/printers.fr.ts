@@ -1,5 +1,5 @@
 // Une imprimante, dans la console et dans ce que le boîtier constate : ses consommables, sa page de test.
-import type { printer as source } from "./printer.en.ts";
+import type { printer as source } from "./printers.en.ts";
 import type { Translation } from "../../../words/shape.ts";
 
 export const printer: Translation<typeof source> = {

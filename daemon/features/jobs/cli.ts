@@ -1,0 +1,4 @@
+// All commands of jobs.
+export { delegationCommands } from "./cli/delegations.ts";
+export { jobFieldCommand } from "./cli/job-fields.ts";
+export { jobCommands } from "./cli/jobs.ts";

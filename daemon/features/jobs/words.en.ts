@@ -1,0 +1,7 @@
+// All English texts of jobs.
+import { acts } from "./words/acts.en.ts";
+import { clouds } from "./words/clouds.en.ts";
+import { documents } from "./words/documents.en.ts";
+import { toPrint } from "./words/to-print.en.ts";
+
+export const words = { ...acts, ...clouds, ...documents, ...toPrint } as const;

@@ -1,0 +1,7 @@
+// Tous les textes français des impressions.
+import { acts } from "./words/acts.fr.ts";
+import { clouds } from "./words/clouds.fr.ts";
+import { documents } from "./words/documents.fr.ts";
+import { toPrint } from "./words/to-print.fr.ts";
+
+export const words = { ...acts, ...clouds, ...documents, ...toPrint };

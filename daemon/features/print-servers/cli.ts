@@ -1,0 +1,2 @@
+// All commands of print servers.
+export { printServerCommands } from "./cli/print-servers.ts";

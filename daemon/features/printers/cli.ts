@@ -1,0 +1,4 @@
+// All commands of printers, queues and prices.
+export { priceCommands } from "./cli/prices.ts";
+export { printerCommands } from "./cli/printers.ts";
+export { queueCommands } from "./cli/queues.ts";
