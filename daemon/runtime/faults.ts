@@ -47,7 +47,7 @@ export class Fault extends Error {
 
 /**
  * The fault of a printer that is off, not on the network, or at an address that a connection is not made to
- * (printing/printers/drivers/guard.ts).
+ * (daemon/runtime/outgoing/guard.ts).
  */
 export function unreachable(message: string, cause?: unknown): Fault {
   const isForbidden = (cause as { readonly code?: string } | undefined)?.code === "ERR_IP_BLOCKED";

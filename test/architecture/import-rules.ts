@@ -277,7 +277,7 @@ const startupRules: readonly IForbiddenRuleType[] = [
   },
 ];
 
-/** Circles of folders are found by `folder-circles.ts`. */
+/** `folder-circles.ts` has the rule against circles of folders. */
 const graphRules: readonly IForbiddenRuleType[] = [
   {
     name: "no-circle-of-files",
