@@ -107,64 +107,61 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   };
 }
 
-/** Starts the features that concern people, printers and money. */
-async function startBasics(core: StartupCore, platform: Platform, listening: Addresses) {
-  const {
-    engine: { clustered },
-    ledger,
-    printing,
-    cluster,
-    listen,
-  } = platform;
-  const net = await network.start(core, { listen, listening });
-  const { certificates, addresses } = net;
-  const ldap = directories.sourceDirectories({ ...core, log: core.log.child("sign-in") });
-  const auth = await signIn.start(core, { certificates, addresses, clustered, directories: ldap });
-  const devices = printers.start(core, { certificates, addresses, printing, listen, listening });
-  const users = people.start(core, {
-    signIn: auth,
-    printers: devices.printers,
+/** Starts the features about people, printers and money. */
+async function startBaseFeatures(core: StartupCore, platform: Platform, listening: Addresses) {
+  const { ledger, printing, cluster, listen } = platform;
+  const { clustered } = platform.engine;
+  const networkService = await network.start(core, { listen, listening });
+  const { certificates, addresses } = networkService;
+  const signInService = await signIn.start(core, {
+    certificates,
+    addresses,
+    clustered,
+    directories: directories.sourceDirectories({ ...core, log: core.log.child("sign-in") }),
+  });
+  const printersService = printers.start(core, { certificates, addresses, printing, listen, listening });
+  const peopleService = people.start(core, {
+    signIn: signInService,
+    printers: printersService.printers,
     documentFormats: printing.reads,
   });
   credit.start(core);
   return {
-    network: net,
-    signIn: auth,
-    printers: devices,
+    network: networkService,
+    signIn: signInService,
+    printers: printersService,
     limits: limits.start(core, { cluster }),
     vouchers: vouchers.start({ addresses }),
-    people: users,
+    people: peopleService,
     directories: directories.start(core, { ledger }),
-    tills: tills.start(core, { visits: users.visits }),
+    tills: tills.start(core, { visits: peopleService.visits }),
     payments: payments.start(core, { certificates, addresses, ledger, clustered }),
     copiers: copiers.start(core, { nextNumber: () => printing.spool.nextNumber() }),
   };
 }
 
-async function startServices(core: StartupCore, platform: Platform, listening: Addresses) {
-  const {
-    engine,
-    offline,
-    ledger,
+type BaseServices = Awaited<ReturnType<typeof startBaseFeatures>>;
+
+/** Starts the features that take and release documents. */
+async function startDocumentFeatures(
+  core: StartupCore,
+  { engine, printing, listen }: Platform,
+  listening: Addresses,
+  base: BaseServices,
+) {
+  const { certificates, addresses } = base.network;
+  const { cardReading, binding, visits } = base.people;
+  const shared = {
+    certificates,
+    addresses,
     printing,
-    cluster,
-    logFiles: kept,
-    listen,
-    restart,
-    moneyMoved,
-    isClockRight,
-  } = platform;
-  const basics = await startBasics(core, platform, listening);
-  const { certificates, addresses } = basics.network;
-  const { signIn: passwords, present, forgetPasswords } = basics.signIn;
-  const { cardReading, cardClaims, binding, visits } = basics.people;
-  const site = { certificates, addresses, printers: basics.printers.printers };
+    printers: base.printers.printers,
+    signIn: base.signIn.signIn,
+  };
   const terminalsService = await terminals.start(core, {
-    ...site,
-    ...basics.tills,
-    ...basics.copiers,
-    printing,
-    signIn: passwords,
+    ...shared,
+    ...base.tills,
+    ...base.copiers,
     cardReading,
     binding,
   });
@@ -176,56 +173,71 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
     ...defined({ others: engine.clustered }),
   });
   const jobsService = await jobs.start(core, {
-    ...site,
+    ...shared,
     ...scansService,
-    printing,
     visits,
-    signIn: passwords,
-    present,
+    present: base.signIn.present,
     identify,
     listen,
     listening,
   });
-  const { upload } = jobsService;
-  const backupService = backup.start(core, { ...platform.restoring, ledger, engine, signIn: passwords });
-  notifications.start(core, { ...site, cluster });
   return {
-    ...basics,
     terminals: terminalsService,
     scans: scansService,
     jobs: jobsService,
-    printServers: printServers.start({ certificates, upload }),
-    reports: reports.start(core, { ...jobsService, cluster }),
+    printServers: printServers.start({ certificates, upload: jobsService.upload }),
+  };
+}
+
+/** Starts all features; last those that watch and administer the others. */
+async function startServices(core: StartupCore, platform: Platform, listening: Addresses) {
+  const { engine, ledger, cluster, logFiles: kept } = platform;
+  const base = await startBaseFeatures(core, platform, listening);
+  const documents = await startDocumentFeatures(core, platform, listening, base);
+  const { certificates, addresses } = base.network;
+  const { away, deletions, upload } = documents.jobs;
+  const printerAccess = base.printers.printers;
+  notifications.start(core, { certificates, addresses, printers: printerAccess, cluster });
+  const backupService = backup.start(core, {
+    ...platform.restoring,
+    ledger,
+    engine,
+    signIn: base.signIn.signIn,
+  });
+  return {
+    ...base,
+    ...documents,
+    reports: reports.start(core, { away, deletions, printers: printerAccess, cluster }),
     integrations: integrations.start(core),
     privacy: privacy.start(core, {
-      ...scansService,
       certificates,
       addresses,
       ledger,
       engine,
-      offline,
       kept,
-      forgetPasswords,
-      isClockRight,
+      offline: platform.offline,
+      isClockRight: platform.isClockRight,
+      scans: documents.scans.scans,
+      forgetPasswords: base.signIn.forgetPasswords,
     }),
     backup: backupService,
     cluster: clusterFeature.start({ cluster }),
     system: await system.start(core, {
-      ...basics.copiers,
-      signIn: basics.signIn,
-      printers: site.printers,
-      payments: basics.payments.payments,
-      terminals: terminalsService.terminals,
+      signIn: base.signIn,
+      printers: printerAccess,
+      cardClaims: base.people.cardClaims,
+      payments: base.payments.payments,
+      copiers: base.copiers.copiers,
+      terminals: documents.terminals.terminals,
       backup: backupService,
-      cardClaims,
       upload,
       cluster,
-      printing,
       ledger,
       engine,
       kept,
-      restart,
-      moneyMoved,
+      printing: platform.printing,
+      restart: platform.restart,
+      moneyMoved: platform.moneyMoved,
       isListening: () => listening.http !== "",
     }),
   };

@@ -1,8 +1,7 @@
 // Authority that signs a backup: the cluster's, which all voters have, or the box's own.
 import { createHash, sign, verify, X509Certificate } from "node:crypto";
 import { readCa } from "../../boxes/identity-files.ts";
-import { type ServerCertificateParts, ownAuthority } from "../network/certificates/authority.ts";
-import { CertificateFiles } from "../network/certificates/kept.ts";
+import { CertificateFiles, ownAuthority, type ServerCertificateParts } from "../network/index.ts";
 
 export interface Authority {
   /** PEM, as `certificate`. */

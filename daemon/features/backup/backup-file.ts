@@ -6,7 +6,7 @@ import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Books } from "../../books/index.ts";
 import { authorityOfCluster } from "../../boxes/identity-files.ts";
-import { isKept } from "../network/certificates/kept.ts";
+import { isKept } from "../network/index.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";

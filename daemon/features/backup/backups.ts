@@ -8,7 +8,7 @@ import type { Accounting } from "../../accounting.ts";
 import { backupBox, type BackupResult } from "./backup-file.ts";
 import { momentOf } from "../../boxes/backup-moment.ts";
 import { NightlyBackups, type NightlyBackupsParts } from "./nightly-backups.ts";
-import { rememberBackup } from "../privacy/backup-files.ts";
+import { rememberBackup } from "../privacy/index.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { BackupContext } from "./service.ts";
 import { authorityOf } from "./authority.ts";

@@ -6,7 +6,7 @@ import { basename, extname, join } from "node:path";
 import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/nightly-backup.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { folderOf } from "../../domain/scan.ts";
-import { erasedName, type ErasedList } from "../privacy/erasing.ts";
+import { erasedName, type ErasedList } from "../privacy/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { syncDirectory } from "../../runtime/files.ts";
 import {

@@ -11,7 +11,7 @@ import { type BackupFile, dueSince, type NightlyBackup, outlived } from "../../d
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { daysAgo } from "../../domain/retention.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { forgetBackup } from "../privacy/backup-files.ts";
+import { forgetBackup } from "../privacy/index.ts";
 import { verifyBackup } from "./restore/verify-backup.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";

@@ -10,7 +10,7 @@ import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { keepErased } from "../privacy/erasing.ts";
+import { keepErased } from "../privacy/index.ts";
 import { makeDirectory } from "../../runtime/files.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";

@@ -8,6 +8,8 @@ import { say } from "../../words/index.ts";
 
 export { handlers } from "./handlers.ts";
 export type { CopiersService } from "./service.ts";
+export { supportOf } from "./profiles.ts";
+export type { Copiers } from "./copiers.ts";
 
 interface CopiersNeeds {
   /** Copies are numbered like jobs. */

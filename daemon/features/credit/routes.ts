@@ -10,6 +10,10 @@ import { topUpRoutes } from "./routes/top-ups.ts";
 import { payOutRoutes } from "./routes/pay-outs.ts";
 import { transferRoutes } from "./routes/transfers.ts";
 
+export { jobMoney } from "./routes/refunds.ts";
+export { statementRow, verification } from "./routes/ledger.ts";
+export { creditParts } from "./routes/grants.ts";
+
 export const routes = {
   ...bookMistakeRoutes,
   ...debtRoutes,

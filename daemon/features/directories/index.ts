@@ -14,6 +14,9 @@ import { SchoolYear } from "./import/school-year.ts";
 export { handlers } from "./handlers.ts";
 export type { DirectoriesService } from "./service.ts";
 export { sourceDirectories } from "./source-directories.ts";
+export { userIdOf } from "./sources/person-id.ts";
+export { together } from "./import/together.ts";
+export { problemSentence } from "./source-view.ts";
 
 interface DirectoriesNeeds {
   readonly ledger: OpenLedger;

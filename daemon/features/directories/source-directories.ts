@@ -2,7 +2,7 @@
 import type { Accounting } from "../../accounting.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { PasswordDirectories } from "../sign-in/directory-passwords.ts";
+import type { PasswordDirectories } from "../sign-in/index.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { directoryOptions } from "./sources/directory-options.ts";
 import { isSourceProblem } from "./sources/source-problem.ts";

@@ -1,9 +1,8 @@
 // Jobs: the listeners that take them (IPP, LPD, raw TCP, mail), and their lists, release and deletion in the API.
 import type { JobsService } from "./service.ts";
-import type { Certificates } from "../network/certificates/certificates.ts";
+import type { Certificates } from "../network/index.ts";
 import type { Printing } from "../../printing/start.ts";
-import type { SignIn } from "../sign-in/sign-in.ts";
-import type { SignedInPeople } from "../sign-in/signed-in-people.ts";
+import type { SignedInPeople, SignIn } from "../sign-in/index.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { ListenAddresses } from "../../listen-addresses.ts";
 import type { Addresses } from "../../runtime/addresses.ts";
@@ -15,6 +14,9 @@ import { receiveMail } from "./listeners/mail-listener.ts";
 
 export { handlers } from "./handlers.ts";
 export type { JobsService } from "./service.ts";
+export { liveJob, unknownJob, boxOf } from "./job-refs.ts";
+export { jobView } from "./job-view.ts";
+export { isToBeDeleted } from "./job-stop.ts";
 
 interface JobsNeeds extends Pick<JobsService, "addresses" | "printers" | "visits" | "scans"> {
   readonly certificates: Certificates;

@@ -7,7 +7,7 @@ import type { Language } from "../../words/index.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { printersForJob } from "./job-printers.ts";
 import { defined } from "../../domain/defined.ts";
-import { moneyOf } from "../credit/refunds.ts";
+import { moneyOf } from "../credit/index.ts";
 
 /** A waiting job is priced at `printer`, or at the cheapest printer of its queue. */
 export async function describeJob(deps: JobsContext, ref: JobRef, language: Language, printer?: PrinterName) {

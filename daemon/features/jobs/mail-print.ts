@@ -20,8 +20,8 @@ import { formatMoney } from "../../words/format.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
 import { sentence } from "../../words/refusals.ts";
 import { printersForJob } from "./job-printers.ts";
-import { scannerOf, takeMailedScans } from "../scans/mail-scans.ts";
-import { publicOrigin } from "../network/public-origin.ts";
+import { scannerOf, takeMailedScans } from "../scans/index.ts";
+import { publicOrigin } from "../network/index.ts";
 import type { JobsContext } from "./service.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 

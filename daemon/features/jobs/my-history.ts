@@ -3,7 +3,7 @@ import { defined } from "../../domain/defined.ts";
 import type { JobRow, Service } from "../../domain/ledger.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import type { MyEndedJobView } from "./routes/my-history.ts";
-import { chargesOfJob } from "../credit/refunds.ts";
+import { chargesOfJob } from "../credit/index.ts";
 import type { Core } from "../../core.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { percentages } from "../../domain/shares.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../domain/option-choices.ts";
 import type { Capabilities } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { OptionChoiceView } from "../printers/routes/print-options.ts";
+import type { OptionChoiceView } from "../printers/routes.ts";
 import type { Core } from "../../core.ts";
 
 function printersOf({ accounting }: Pick<Core, "accounting">, job: Job): readonly Capabilities[] {

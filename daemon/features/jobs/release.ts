@@ -9,7 +9,7 @@ import type { Core } from "../../core.ts";
 import { isShareable } from "../../domain/delegation.ts";
 import type { User } from "../../domain/user.ts";
 import { isOnSite } from "../../http/on-site.ts";
-import { isShownNow } from "../terminals/presence-code.ts";
+import { isShownNow } from "../terminals/index.ts";
 
 /** The sum that a release set aside, over all accounts that pay. */
 export const reservedAmount = ({ holds }: ReservationAnswer): number =>

@@ -12,6 +12,14 @@ export { handlers } from "./handlers.ts";
 export type { NetworkService } from "./service.ts";
 export { addStrictness, addTrust } from "./trust.ts";
 export type { Certificates } from "./certificates/certificates.ts";
+export { CertificateFiles, isKept } from "./certificates/kept.ts";
+export { type ServerCertificateParts, ownAuthority } from "./certificates/authority.ts";
+export { publicOrigin } from "./public-origin.ts";
+export { checkZone, type ExpectedService, type ZoneFinding } from "./zone-check.ts";
+export { type Authority, printerProfile } from "./certificates/profile.ts";
+export { covers, atName } from "./certificates/names.ts";
+export { acmeSentence } from "./certificate-view.ts";
+export { clockView } from "./network-view.ts";
 
 interface NetworkNeeds {
   readonly listen: ListenAddresses;

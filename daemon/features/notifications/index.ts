@@ -5,6 +5,7 @@ import { watchAlerts } from "./alerts.ts";
 import { sendMailOrders } from "./mail-orders.ts";
 
 export { handlers } from "./handlers.ts";
+export { languageFor, peopleWith } from "./mail-recipients.ts";
 
 export function start(core: StartupCore, needs: NotificationsNeeds): void {
   const context = { ...core, ...needs };

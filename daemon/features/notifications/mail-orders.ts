@@ -10,7 +10,7 @@ import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 import { languageFor, peopleWith } from "./mail-recipients.ts";
 import { push, type PushSender, senderWith } from "./push/sender.ts";
-import { publicOrigin } from "../network/public-origin.ts";
+import { publicOrigin } from "../network/index.ts";
 import type { NotificationsContext } from "./service.ts";
 
 /** A mail leaves within ten seconds of its cause: it is seen, seen again after a moment, and claimed. */

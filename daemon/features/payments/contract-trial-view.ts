@@ -7,7 +7,7 @@ import type { TrialNote } from "./provider.ts";
 import { providerNamed } from "./registry.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { ContractTrialView } from "./routes/contracts.ts";
-import { publicOrigin } from "../network/public-origin.ts";
+import { publicOrigin } from "../network/index.ts";
 import type { PaymentsContext } from "./service.ts";
 
 const notesOfOlderBox: readonly TrialNote[] = [{ name: "page-untried" }, { name: "payment" }];

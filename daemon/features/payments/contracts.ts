@@ -9,7 +9,7 @@ import { paymentProviders, providerNamed } from "./registry.ts";
 import type { contractRoutes } from "./routes/contracts.ts";
 import type { ContractName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { isSafeAddress } from "../sign-in/providers/protocol.ts";
+import { isSafeAddress } from "../sign-in/index.ts";
 import type { Account, PaymentProvider } from "./provider.ts";
 
 /** Contract as its provider needs it; secrets that were not typed come from the store, where this box has them. */

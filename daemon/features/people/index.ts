@@ -1,6 +1,6 @@
 // People: users, their cards, groups, departments, guests and visits.
 import type { PeopleService } from "./service.ts";
-import type { SignInService } from "../sign-in/service.ts";
+import type { SignInService } from "../sign-in/index.ts";
 import { CardReading } from "./card-reading.ts";
 import { CardClaims } from "./card-claims.ts";
 import { Visits } from "./visits.ts";
@@ -11,6 +11,11 @@ import { Registration } from "./registration.ts";
 
 export { handlers } from "./handlers.ts";
 export type { PeopleService } from "./service.ts";
+export { closePerson } from "./closing.ts";
+export type { CardBinding } from "./card-binding.ts";
+export type { CardReading } from "./card-reading.ts";
+export { drawDigits } from "./codes.ts";
+export type { Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {
   readonly signIn: SignInService;

@@ -6,7 +6,7 @@ import type { Printer, Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
 import { ownFields, pickFields } from "../../domain/person-fields.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";
-import { creditParts } from "../credit/credit-parts.ts";
+import { creditParts } from "../credit/index.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import type { PeopleContext } from "./service.ts";
 

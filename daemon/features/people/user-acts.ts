@@ -12,7 +12,7 @@ import { type ActRequest, applyToEach } from "../../http/acts.ts";
 import type { DoneView } from "../../http/schemas/acts.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import { type ActSize, creditSize } from "../../http/approvals/act-size.ts";
-import { joining } from "../credit/grant-size.ts";
+import { joining } from "../credit/index.ts";
 
 /** Each user gets a command id of their own, so that a repeated request does nothing twice. */
 export function actOnUsers(

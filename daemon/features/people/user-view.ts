@@ -4,7 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import type { PersonSource, RoleScope, User } from "../../domain/user.ts";
 import { personFieldNames, pickFields } from "../../domain/person-fields.ts";
 import type { UserView } from "./routes/users.ts";
-import { creditParts } from "../credit/credit-parts.ts";
+import { creditParts } from "../credit/index.ts";
 import type { PeopleContext } from "./service.ts";
 
 const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({

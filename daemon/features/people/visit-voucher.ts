@@ -6,7 +6,7 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Money } from "../../domain/money.ts";
 import type { Actor } from "../../domain/actor.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import { restCode, voucherIndex } from "../vouchers/codes.ts";
+import { restCode, voucherIndex } from "../vouchers/index.ts";
 import type { Core } from "../../core.ts";
 
 /** The vouchers of one month form one batch. */

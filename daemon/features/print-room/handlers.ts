@@ -6,7 +6,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { MyOrderView, routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { liveJob, unknownJob } from "../jobs/job-refs.ts";
+import { liveJob, unknownJob } from "../jobs/index.ts";
 import type { Core } from "../../core.ts";
 import { myView, orderView, roomView } from "./views.ts";
 

@@ -1,5 +1,5 @@
 // Writes the PowerShell scripts that point printers of a Windows print server at a box, and back. Pure.
-import { trust } from "../printers/installers/powershell-script.ts";
+import { trust } from "../printers/index.ts";
 
 export interface RedirectedPrinter {
   /** Name on the server. */

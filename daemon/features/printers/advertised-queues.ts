@@ -4,7 +4,7 @@ import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { type AdvertisedQueue, advertised, zoneLines } from "../../ipp/server/advertise.ts";
 import { offerOf } from "../../ipp/server/queue-offer.ts";
-import { checkZone, type ExpectedService, type ZoneFinding } from "../network/zone-check.ts";
+import { checkZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";
 import type { Printing } from "../../printing/start.ts";
 import { type Addresses, isOpen, portOf } from "../../runtime/addresses.ts";
 

@@ -2,3 +2,4 @@
 export { priceCommands } from "./cli/prices.ts";
 export { printerCommands } from "./cli/printers.ts";
 export { queueCommands } from "./cli/queues.ts";
+export { rowLabel, deviceLabel, printerLabel } from "./cli/labels.ts";

@@ -1,6 +1,6 @@
 // Printers, queues and prices, and the ways in which computers find a queue.
 import type { PrintersService } from "./service.ts";
-import type { Certificates } from "../network/certificates/certificates.ts";
+import type { Certificates } from "../network/index.ts";
 import type { Printing } from "../../printing/start.ts";
 import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
 import { type Addresses, portOf } from "../../runtime/addresses.ts";
@@ -13,6 +13,13 @@ import { announce } from "./announcement.ts";
 export { handlers } from "./handlers.ts";
 export type { PrintersService } from "./service.ts";
 export { addInstallers } from "./installers.ts";
+export { priceListOf } from "./price-list.ts";
+export { knownPrinterGroup } from "./printer-groups.ts";
+export { queueAddresses, personalUri } from "./addresses.ts";
+export { authorityOf } from "./installers.ts";
+export { trust } from "./installers/powershell-script.ts";
+export { unexplainedAnywhere } from "./unexplained.ts";
+export { listOverruns } from "./overruns.ts";
 
 interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
   readonly certificates: Certificates;

@@ -2,7 +2,7 @@
 // another screen, signed in nowhere. The holder of the token in such an address has the user's queue already.
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type Authority, printerProfile } from "../network/certificates/profile.ts";
+import { type Authority, printerProfile } from "../network/index.ts";
 import { defined } from "../../domain/defined.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import { personalName } from "../../domain/printing.ts";

@@ -6,6 +6,10 @@ import { priceRoutes } from "./routes/prices.ts";
 import { printerRoutes } from "./routes/printers.ts";
 import { queueRoutes } from "./routes/queues.ts";
 
+export { priceFields } from "./routes/prices.ts";
+export { type OptionChoiceView, optionChoice, optionValues } from "./routes/print-options.ts";
+export type { QueueView } from "./routes/queues.ts";
+
 export const routes = {
   ...discoveryRoutes,
   ...driverRoutes,

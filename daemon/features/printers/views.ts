@@ -14,7 +14,7 @@ import type { Core } from "../../core.ts";
 import type { QueueDriverView } from "./routes/drivers.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { QueueView } from "./routes/queues.ts";
-import type { ZoneFinding } from "../network/zone-check.ts";
+import type { ZoneFinding } from "../network/index.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
 function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {

@@ -10,7 +10,7 @@ import { isOpenPayment, refusesOpenMoney } from "../../domain/open-money.ts";
 import type { Payment, RefundRequest } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import { closePerson } from "../people/closing.ts";
+import { closePerson } from "../people/index.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 

@@ -3,7 +3,7 @@ import type { PrivacyService } from "./service.ts";
 import { keepPrivacy, type PrivacyUpkeepParts } from "./upkeep.ts";
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { EngineAccess } from "../../boxes/cut-off.ts";
-import type { ScansService } from "../scans/service.ts";
+import type { ScansService } from "../scans/index.ts";
 import type { StartupCore } from "../../core.ts";
 import { repeatErasures } from "./erasing.ts";
 import { Privacy } from "./privacy.ts";
@@ -11,6 +11,8 @@ import type { Engine } from "../../boxes/engine.ts";
 
 export { handlers } from "./handlers.ts";
 export type { PrivacyService } from "./service.ts";
+export { rememberBackup, forgetBackup } from "./backup-files.ts";
+export { erasedName, type ErasedList, keepErased, readErased } from "./erasing.ts";
 
 interface PrivacyNeeds
   extends Pick<PrivacyService, "certificates" | "addresses">,

@@ -9,8 +9,7 @@ import { isQuotaAccount } from "../../domain/quota.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { daysAfter, daysAgo, daysOfLeavers, shortestStay } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
-import { together } from "../directories/import/together.ts";
-import { userIdOf } from "../directories/sources/person-id.ts";
+import { together, userIdOf } from "../directories/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 interface LeaverParts {

@@ -1,5 +1,5 @@
 // One person's data as one page that people can read; programs find the same in it as JSON.
-import type { Scan } from "../scans/scan-store.ts";
+import type { Scan } from "../scans/index.ts";
 import type { QueueToken } from "../../state/keys.ts";
 import type { Job } from "../../domain/job.ts";
 import { userAccount } from "../../domain/ids.ts";

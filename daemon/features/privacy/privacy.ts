@@ -9,7 +9,7 @@ import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { ScheduledTask } from "../../runtime/schedule.ts";
 import type { Language } from "../../words/index.ts";
-import type { Scan } from "../scans/scan-store.ts";
+import type { Scan } from "../scans/index.ts";
 import { erasePerson, keepErased, refundsOf } from "./erasing.ts";
 import { personFile } from "./person-file.ts";
 

@@ -24,7 +24,7 @@ import { formatWhen } from "../../words/format.ts";
 import { fill, isKey, type Language, say } from "../../words/index.ts";
 import { beginningOf, dayAt } from "../../runtime/days.ts";
 import { deviceReport, type DeviceReportQuery } from "./device-reports.ts";
-import { ofJob, statementRows } from "../credit/statement.ts";
+import { ofJob, statementRows } from "../credit/index.ts";
 import { withFormer } from "../../http/find-user.ts";
 import type { ReportSources } from "./service.ts";
 import { dayMs } from "../../domain/time-units.ts";

@@ -9,7 +9,7 @@ import { mediaTypes, reportFile } from "./files.ts";
 import { reportTexts } from "./mail-texts.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import { type Language, languageOf } from "../../words/index.ts";
-import { languageFor, peopleWith } from "../notifications/mail-recipients.ts";
+import { languageFor, peopleWith } from "../notifications/index.ts";
 import { longReport, mostPdfRows, rowsOf } from "./long-report.ts";
 import { siteName } from "./site-name.ts";
 import type { ReportSources } from "./service.ts";

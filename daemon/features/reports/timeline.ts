@@ -17,12 +17,9 @@ import { formatMoney } from "../../words/format.ts";
 import { reviewSentence, stoppedSentence } from "../../words/reasons.ts";
 import { sentence } from "../../words/refusals.ts";
 import type { TimelineEntry } from "../../http/schemas/timeline.ts";
-import { reasonOf } from "../credit/credit-parts.ts";
+import { moneyOf, reasonOf } from "../credit/index.ts";
 import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
-import { boxOf } from "../jobs/job-refs.ts";
-import { isToBeDeleted } from "../jobs/job-stop.ts";
-import { jobView } from "../jobs/job-view.ts";
-import { moneyOf } from "../credit/refunds.ts";
+import { boxOf, isToBeDeleted, jobView } from "../jobs/index.ts";
 import type { ReportsContext } from "./service.ts";
 
 /** Reads one page of a person's timeline. The first page also has the jobs that wait or print now. */

@@ -5,6 +5,9 @@ import type { ScansService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";
 export type { ScansService } from "./service.ts";
+export { faxGateway } from "./internet-faxes.ts";
+export { scannerOf, takeMailedScans } from "./mail-scans.ts";
+export type { Scan } from "./scan-store.ts";
 
 type ScansNeeds = Pick<ScansStart, "printing" | "visits" | "stay" | "others">;
 

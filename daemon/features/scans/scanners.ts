@@ -1,6 +1,6 @@
 // Scanners as they are set up, with what the copier of the same name says of the machine.
 import type { Accounting } from "../../accounting.ts";
-import { supportOf } from "../copiers/profiles.ts";
+import { supportOf } from "../copiers/index.ts";
 import type { Copier } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";

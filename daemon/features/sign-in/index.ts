@@ -13,6 +13,12 @@ import type { Engine } from "../../boxes/engine.ts";
 export { handlers } from "./handlers.ts";
 export type { SessionService, SignInService } from "./service.ts";
 export { addSignInServices, bringsAnswer } from "./sign-in-service-pages.ts";
+export type { PasswordDirectories } from "./directory-passwords.ts";
+export type { SignedInPeople } from "./signed-in-people.ts";
+export type { SignIn } from "./sign-in.ts";
+export { byPasswordAlone } from "./second-factor.ts";
+export { isSafeAddress } from "./providers/protocol.ts";
+export { endSessions, openSession, sessionView } from "./sessions.ts";
 
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
   /** The LDAP directories that check the passwords of their people. */

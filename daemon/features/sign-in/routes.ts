@@ -3,6 +3,8 @@ import { secondFactorRoutes } from "./routes/second-factor.ts";
 import { sessionRoutes } from "./routes/session.ts";
 import { signInServiceRoutes } from "./routes/sign-in-services.ts";
 
+export { sessionView } from "./routes/session.ts";
+
 export const routes = {
   ...secondFactorRoutes,
   ...sessionRoutes,

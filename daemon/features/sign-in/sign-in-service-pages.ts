@@ -7,7 +7,7 @@ import { describeBox } from "./providers/saml.ts";
 import type { SignInPurpose } from "./providers/state.ts";
 import { browserOf, type BrowserRequest, whoShows } from "../../http/browsers.ts";
 import { may } from "../../http/principal.ts";
-import { publicOrigin } from "../network/public-origin.ts";
+import { publicOrigin } from "../network/index.ts";
 import type { SignInContext } from "./service.ts";
 
 /** Says whether a request brings a message of a sign-in service: the only ones that pages of others may send. */

@@ -1,5 +1,5 @@
 // Sets up and removes sign-in services.
-import { publicOrigin } from "../network/public-origin.ts";
+import { publicOrigin } from "../network/index.ts";
 import { certificatesIn, readMetadata } from "./providers/saml.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";

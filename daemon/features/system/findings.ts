@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
-import { mistakeFindings } from "../credit/mistake-findings.ts";
+import { mistakeFindings } from "../credit/index.ts";
 import type { FindingView } from "./routes/status.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
 import type { BoxStatus } from "./status.ts";

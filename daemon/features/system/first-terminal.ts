@@ -1,5 +1,5 @@
 // The terminal that the first run sets up beside the first printer.
-import { giveDevice } from "../terminals/device-settings.ts";
+import { giveDevice } from "../terminals/index.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Caller } from "../../http/handler.ts";

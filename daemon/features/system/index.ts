@@ -1,7 +1,7 @@
 // The box itself: its status and findings, settings, log, updates, first administrator and first run.
 import type { SystemService } from "./service.ts";
-import type { SignInService } from "../sign-in/service.ts";
-import type { BackupService } from "../backup/service.ts";
+import type { SignInService } from "../sign-in/index.ts";
+import type { BackupService } from "../backup/index.ts";
 import type { StartedTerminals } from "../terminals/index.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { OpenLedger } from "../../books/ledger-reader.ts";

@@ -1,5 +1,5 @@
 // The notice on the machine's own screen: where the box is found, and how to claim it.
-import { atName } from "../network/certificates/names.ts";
+import { atName } from "../network/index.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { SystemContext } from "./service.ts";
 

@@ -4,7 +4,7 @@ import { isHeld } from "../../domain/job.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { StatusView } from "./routes/status.ts";
 import type { BoxStatus } from "./status.ts";
-import { clockView } from "../network/network-view.ts";
+import { clockView } from "../network/index.ts";
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */
 export function statusView(deps: Core, status: BoxStatus): StatusView {

@@ -12,7 +12,7 @@ import type { BoxId } from "../../domain/ids.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { ClockTrust } from "../../domain/clock-trust.ts";
 import type { SelfTestState } from "./updates/trial.ts";
-import type { DeviceCondition } from "../terminals/terminal-access.ts";
+import type { DeviceCondition } from "../terminals/index.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };

@@ -12,7 +12,7 @@ import {
   startDevices,
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
+import type { PaymentDevices } from "../tills/index.ts";
 import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";

@@ -1,11 +1,10 @@
 // Terminals: runs their sessions (`daemon/terminals/`), and connects readers, keypads and screens to them.
 import type { TerminalsService } from "./service.ts";
 import type { Printing } from "../../printing/start.ts";
-import type { SignIn } from "../sign-in/sign-in.ts";
-import type { CardReading } from "../people/card-reading.ts";
-import type { CardBinding } from "../people/card-binding.ts";
-import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
-import type { Copiers } from "../copiers/copiers.ts";
+import type { SignIn } from "../sign-in/index.ts";
+import type { CardBinding, CardReading } from "../people/index.ts";
+import type { PaymentDevices } from "../tills/index.ts";
+import type { Copiers } from "../copiers/index.ts";
 import { BoxDevices } from "./devices.ts";
 import { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import type { Queue } from "../../domain/printing.ts";
@@ -19,6 +18,10 @@ import { createSimulation } from "./simulation.ts";
 export { handlers } from "./handlers.ts";
 export type { TerminalsService } from "./service.ts";
 export { deviceProblems } from "../../terminals/device-plan.ts";
+export { isShownNow } from "./presence-code.ts";
+export { deviceFacts, deviceFinding } from "./device-finding.ts";
+export { giveDevice } from "./device-settings.ts";
+export type { DeviceCondition } from "./terminal-access.ts";
 
 interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addresses" | "printers"> {
   readonly printing: Printing;

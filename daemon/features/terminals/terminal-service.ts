@@ -1,7 +1,7 @@
 // The service behind a terminal: signs users in, lists and prices their jobs, releases and deletes.
 import type { Accounting } from "../../accounting.ts";
-import type { PaymentDevices } from "../tills/devices/payment-devices.ts";
-import type { Copiers } from "../copiers/copiers.ts";
+import type { PaymentDevices } from "../tills/index.ts";
+import type { Copiers } from "../copiers/index.ts";
 import type { JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Ticket } from "../../domain/document.ts";
 import { isLeaving, type Job } from "../../domain/job.ts";
@@ -12,9 +12,8 @@ import { displayName, finishingsOf, leftOut, type Terminal } from "../../domain/
 import { hasPermission } from "../../domain/permissions.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { CardBinding } from "../people/card-binding.ts";
-import type { CardReading } from "../people/card-reading.ts";
-import type { SignIn } from "../sign-in/sign-in.ts";
+import type { CardBinding, CardReading } from "../people/index.ts";
+import type { SignIn } from "../sign-in/index.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import { mayKeepColor } from "../../printing/jobs/colors.ts";
 import type { Releases } from "../../printing/jobs/release.ts";

@@ -1,11 +1,12 @@
 // Tills: the cash desk with its receipts and closings, and the coin and card devices at terminals.
-import type { Visits } from "../people/visits.ts";
+import type { Visits } from "../people/index.ts";
 import type { StartupCore } from "../../core.ts";
 import { PaymentDevices } from "./devices/payment-devices.ts";
 import { say } from "../../words/index.ts";
 import { closeTills } from "./period-closing.ts";
 
 export { handlers } from "./handlers.ts";
+export type { PaymentDevices } from "./devices/payment-devices.ts";
 
 interface TillsNeeds {
   /** A card that a terminal sells belongs to a new visit. */

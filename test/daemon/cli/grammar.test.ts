@@ -264,6 +264,8 @@ test("a person is changed, listed and closed; what they had stays listed", async
     "what is not named stays",
   );
   assert.deepEqual((await done("user change ann --no-administrator --json")).json.roles, []);
+  const settings = (await done("user change ann --hide-titles --more-time --json")).json;
+  assert.deepEqual([settings.titlesHidden, settings.moreTime], [true, true]);
   await done("adjust ann -1,50 --reason slip");
   assert.equal((await done("user list --search anne --json")).json.users.length, 1);
   const closed = (await done('user remove ann --reason "left school" --json')).json;

@@ -10,7 +10,7 @@ import { keyBeside, type RestoredBackup, type RestoreInput } from "../../../doma
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, CommandId } from "../../../domain/ids.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keepErased, readErased } from "../../privacy/erasing.ts";
+import { keepErased, readErased } from "../../privacy/index.ts";
 import { makeDirectory } from "../../../runtime/files.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Log } from "../../../runtime/log.ts";

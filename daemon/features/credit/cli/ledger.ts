@@ -6,7 +6,7 @@ import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { mistakeCommands } from "./book-mistakes.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { rowLabel } from "../../printers/cli/labels.ts";
+import { rowLabel } from "../../printers/cli.ts";
 import { table } from "../../../cli/table.ts";
 
 export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

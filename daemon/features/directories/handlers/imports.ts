@@ -1,7 +1,7 @@
 // Imports users from a list, for the console and the command line.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { AccountChoices } from "../import/account-importer.ts";
-import { priceListOf } from "../../printers/price-list.ts";
+import { priceListOf } from "../../printers/index.ts";
 import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
 import { say } from "../../../words/index.ts";
 import type { importRoutes } from "../routes/imports.ts";

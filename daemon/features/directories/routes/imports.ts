@@ -3,7 +3,7 @@ import { z } from "zod";
 import { importFields } from "../import/columns.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { accountFields, accountUnits } from "../import/shared-accounts.ts";
-import { priceFields } from "../../printers/routes/prices.ts";
+import { priceFields } from "../../printers/routes.ts";
 import { note, defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { ignored, refusedRow } from "../../../http/schemas/list-files.ts";

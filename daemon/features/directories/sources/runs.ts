@@ -12,7 +12,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { every } from "../../../runtime/schedule.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { closePerson } from "../../people/closing.ts";
+import { closePerson } from "../../people/index.ts";
 import type { ListPins } from "../list-pins.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { type DirectoryOptions, directoryOptions } from "./directory-options.ts";

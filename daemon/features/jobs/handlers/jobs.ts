@@ -7,7 +7,7 @@ import type { jobRoutes } from "../routes/jobs.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { deleteSoon, keepJob, stopJob } from "../job-stop.ts";
 import { endedId, jobId, unknownJob, withJob } from "../job-refs.ts";
-import { planRefund, refundJob } from "../../credit/refunds.ts";
+import { planRefund, refundJob } from "../../credit/index.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { JobsContext } from "../service.ts";
 import { jobView } from "../job-view.ts";

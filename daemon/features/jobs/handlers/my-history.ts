@@ -4,7 +4,7 @@ import { userAccount } from "../../../domain/ids.ts";
 import type { myHistoryRoutes } from "../routes/my-history.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { endedView } from "../job-view.ts";
-import { ofJob, statementRows } from "../../credit/statement.ts";
+import { ofJob, statementRows } from "../../credit/index.ts";
 import { chargeOf, summarizeUse } from "../my-history.ts";
 
 export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {

@@ -5,7 +5,7 @@ import type { StartupCore } from "../../../core.ts";
 import type { Tls } from "../../../runtime/tls.ts";
 import { fetchMailToPrint, printMail } from "../mail-print.ts";
 import { startSmtpListener } from "../../../runtime/mail/received/smtp-listener.ts";
-import { faxGateway } from "../../scans/internet-faxes.ts";
+import { faxGateway } from "../../scans/index.ts";
 
 const resolveName = (name: string, type: string): Promise<string[]> =>
   resolve(name, type) as Promise<string[]>;

@@ -7,7 +7,7 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode } from "../../../domain/refusal.ts";
 import { isPresent, type User } from "../../../domain/user.ts";
 import type { IppSubmission, JobView, PrintService } from "../../../ipp/server/print-service.ts";
-import type { SignedInPeople } from "../../sign-in/signed-in-people.ts";
+import type { SignedInPeople } from "../../sign-in/index.ts";
 import { separateDocuments } from "../../../printing/documents/banner-pages.ts";
 import type { Arrivals } from "../../../printing/jobs/accepted-jobs.ts";
 import type { Delivery } from "../../../printing/jobs/delivery.ts";
@@ -57,21 +57,8 @@ const stopPatienceMs = 1_000;
 const canceledBySender = "canceled by its sender";
 
 export function createPrintService(parts: PrintServiceParts): PrintService {
-  const {
-    accounting,
-    box,
-    intake,
-    arrivals,
-    releases,
-    stops,
-    monitor,
-    signIn,
-    tokenHash,
-    giveWay,
-    identify,
-    clock,
-    log,
-  } = parts;
+  const { accounting, box, intake, arrivals, releases, stops, monitor, clock, log } = parts;
+  const { signIn, tokenHash, giveWay, identify } = parts;
   const live = (id: JobId): Job | undefined => accounting.ask({ name: "job", id }) ?? intake.fresh(id);
 
   /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */

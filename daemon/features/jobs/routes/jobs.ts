@@ -21,7 +21,7 @@ import {
   undoSeconds,
   yes,
 } from "../../../http/schemas/shapes.ts";
-import { jobMoney } from "../../credit/routes/refunds.ts";
+import { jobMoney } from "../../credit/routes.ts";
 
 export type { SavedBy } from "../../../domain/saving.ts";
 

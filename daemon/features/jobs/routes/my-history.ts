@@ -1,7 +1,7 @@
 // A user's history: job by job, row by row, and in sums.
 import { z } from "zod";
 import type { JobId, RowId } from "../../../domain/ids.ts";
-import { statementRow } from "../../credit/routes/ledger.ts";
+import { statementRow } from "../../credit/routes.ts";
 import { jobView } from "./jobs.ts";
 import { explained, priceLine } from "../../../http/schemas/price-line.ts";
 import { defineRoutes } from "../../../http/route.ts";

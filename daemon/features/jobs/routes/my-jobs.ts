@@ -7,7 +7,7 @@ import { periods } from "../../../domain/period.ts";
 import { jobField, jobFieldValues } from "./job-fields.ts";
 import { jobPlace, jobView, shownEffect } from "./jobs.ts";
 import { priceLine } from "../../../http/schemas/price-line.ts";
-import { optionChoice, optionValues } from "../../printers/routes/print-options.ts";
+import { optionChoice, optionValues } from "../../printers/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import {
   done,

@@ -3,7 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { functions, judgeRight, type PrinterFunction } from "../../../domain/right.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { knownPrinterGroup } from "../../printers/printer-groups.ts";
+import { knownPrinterGroup } from "../../printers/index.ts";
 import { withUser } from "../../../http/find-user.ts";
 import { rightsRow } from "../views.ts";
 import type { rightRoutes } from "../routes/rights.ts";

@@ -90,9 +90,10 @@ const paymentVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
     );
 
 function comparisonLines(
-  { language, money }: Context,
+  context: Context,
   { lines, total, differences, refused, others, inCents }: StatementComparison,
 ): string[] {
+  const { language } = context;
   const verdict =
     differences.length === 0
       ? say(language, "payments.statement.same", { n: lines })
@@ -100,7 +101,7 @@ function comparisonLines(
   return [
     ...(lines === 0
       ? [say(language, "payments.statement.none")]
-      : [verdict, say(language, "payments.statement.total", { total: money(total) })]),
+      : [verdict, say(language, "payments.statement.total", { total: context.money(total) })]),
     ...(inCents ? [say(language, "payments.statement.cents")] : []),
     ...(others > 0 ? [say(language, "payments.statement.others", { n: others })] : []),
     ...differences.map(({ kind, payment }) => `${payment}  ${say(language, `payments.difference.${kind}`)}`),

@@ -7,7 +7,7 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { paymentProviders } from "../registry.ts";
 import { runContractTrial } from "../contract-trial-view.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
+import { publicOrigin } from "../../network/index.ts";
 import type { PaymentsContext } from "../service.ts";
 
 export const contractHandlers: Handlers<typeof contractRoutes, PaymentsContext> = {

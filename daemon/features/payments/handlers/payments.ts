@@ -9,7 +9,7 @@ import { hasPermission } from "../../../domain/permissions.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { say } from "../../../words/index.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
+import { publicOrigin } from "../../network/index.ts";
 import { reversePayment } from "../reversal.ts";
 import type { PaymentsContext } from "../service.ts";
 

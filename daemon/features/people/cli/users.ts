@@ -72,7 +72,7 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.departments"),
           }),
       run(async (context, args) => {
-        const { release, administrator, logins, hideTitles, moreTime } = args;
+        const { release, administrator, logins, "hide-titles": hideTitles, "more-time": moreTime } = args;
         const limited = limitedOf(context, args);
         const changed = await context.client.call("PATCH /api/v1/users/{login}", {
           params: { login: args.login },

@@ -6,8 +6,8 @@ import type { User } from "../../../domain/user.ts";
 import { giveCode } from "../codes.ts";
 import type { myRoutes } from "../routes/me.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { queueAddresses } from "../../printers/addresses.ts";
-import { endSessions } from "../../sign-in/sessions.ts";
+import { queueAddresses } from "../../printers/index.ts";
+import { endSessions } from "../../sign-in/index.ts";
 import type { PeopleContext } from "../service.ts";
 import { meView, myPrinterView, ownPrices } from "../me-view.ts";
 

@@ -2,7 +2,7 @@
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { registrationRoutes } from "../routes/registration.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { openSession } from "../../sign-in/sessions.ts";
+import { openSession } from "../../sign-in/index.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const registrationHandlers: Handlers<typeof registrationRoutes, PeopleContext> = {

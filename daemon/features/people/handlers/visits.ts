@@ -3,7 +3,7 @@ import { giveRestAsVoucher } from "../visit-voucher.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { visitRoutes } from "../routes/visits.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { sessionView } from "../../sign-in/sessions.ts";
+import { sessionView } from "../../sign-in/index.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {

@@ -1,6 +1,6 @@
 // Acts of a user in a browser: signs in, sees credit and jobs, prints them, deletes them.
 import { z } from "zod";
-import { creditParts } from "../../credit/routes/grants.ts";
+import { creditParts } from "../../credit/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { digits, done, moneyOut, time } from "../../../http/schemas/shapes.ts";
 import { ownFields } from "../../../domain/person-fields.ts";

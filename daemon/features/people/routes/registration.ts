@@ -1,6 +1,6 @@
 // People who make their own account: a code by mail, then the account.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes/session.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, longText, text } from "../../../http/schemas/shapes.ts";
 

@@ -4,7 +4,7 @@ import { roles as roleNames } from "../../../domain/user.ts";
 import { personFieldNames } from "../../../domain/person-fields.ts";
 import { peopleColumns } from "../../../state/people-index.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { creditParts } from "../../credit/routes/grants.ts";
+import { creditParts } from "../../credit/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import {
   amount,

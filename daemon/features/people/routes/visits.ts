@@ -1,6 +1,6 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes/session.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 

@@ -1,5 +1,5 @@
 // The classes of a CUPS server in the commands `print-server`: their pools at the box, and their lines in the tables.
-import type { QueueView } from "../../printers/routes/queues.ts";
+import type { QueueView } from "../../printers/routes.ts";
 import type { CupsClass } from "../cups-classes.ts";
 import { type BoxPools, type ClassOutcome, isPooled, ownMembers } from "../redirect-classes.ts";
 import type { RedirectRecord } from "../redirect-record.ts";

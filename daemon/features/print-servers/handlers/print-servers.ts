@@ -6,7 +6,7 @@ import { readPrintLog } from "../print-log.ts";
 import { countingScript, redirectScript, undoScript } from "../windows-scripts.ts";
 import type { printServerRoutes } from "../routes/print-servers.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { authorityOf } from "../../printers/installers.ts";
+import { authorityOf } from "../../printers/index.ts";
 import { countLog } from "../print-logs.ts";
 import type { PrintServersContext } from "../service.ts";
 import { previewWindowsQueues } from "../windows-preview.ts";

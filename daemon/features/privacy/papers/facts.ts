@@ -4,7 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import { accessibilityStatement } from "./accessibility-statement.ts";
 import type { RegisterFacts } from "./privacy-register.ts";
 import { formatDay } from "../../../words/format.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
+import { publicOrigin } from "../../network/index.ts";
 import type { PrivacyContext } from "../service.ts";
 
 export const common = ({ settings, clock, zone }: Core) => ({

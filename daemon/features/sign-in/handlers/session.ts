@@ -3,7 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { sessionRoutes } from "../routes/session.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
+import { publicOrigin } from "../../network/index.ts";
 import type { SignInContext } from "../service.ts";
 import { openSession, sessionView } from "../sessions.ts";
 

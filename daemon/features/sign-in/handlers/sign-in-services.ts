@@ -5,7 +5,7 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { ownAddresses } from "../providers/provider-sign-in.ts";
 import type { SignInServiceView, signInServiceRoutes } from "../routes/sign-in-services.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { publicOrigin } from "../../network/public-origin.ts";
+import { publicOrigin } from "../../network/index.ts";
 import type { SignInContext } from "../service.ts";
 
 export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInContext> = {

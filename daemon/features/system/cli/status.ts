@@ -3,7 +3,7 @@ import type { StatusView } from "../routes/status.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { deviceLabel, printerLabel } from "../../printers/cli/labels.ts";
+import { deviceLabel, printerLabel } from "../../printers/cli.ts";
 import { facts, table } from "../../../cli/table.ts";
 
 export const statusCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>

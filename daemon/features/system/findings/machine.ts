@@ -1,7 +1,6 @@
 // Findings about the machine and its services: programs, settings, clock, mail and certificate.
 import type { Core } from "../../../core.ts";
-import { acmeSentence } from "../../network/certificate-view.ts";
-import { covers } from "../../network/certificates/names.ts";
+import { acmeSentence, covers } from "../../network/index.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
 import type { BoxStatus } from "../status.ts";

@@ -3,7 +3,7 @@ import type { Core } from "../../../core.ts";
 import { isAwaited } from "../../../domain/approval.ts";
 import { codeDigits, codeDigitsToSet } from "../../../domain/user.ts";
 import type { Language } from "../../../words/say.ts";
-import { problemSentence } from "../../directories/source-view.ts";
+import { problemSentence } from "../../directories/index.ts";
 import type { SystemContext } from "../service.ts";
 import { type FindingFacts, mostNamed } from "./finding.ts";
 

@@ -9,12 +9,11 @@ import { formatCount, formatMoney } from "../../../words/format.ts";
 import { fill, type Language } from "../../../words/say.ts";
 import { standstillSentence } from "../../../words/standstill.ts";
 import { supplyName } from "../../../words/supplies.ts";
-import { listOverruns } from "../../printers/overruns.ts";
+import { listOverruns, unexplainedAnywhere } from "../../printers/index.ts";
 import { printerName } from "../../../http/printer-titles.ts";
-import { unexplainedAnywhere } from "../../printers/unexplained.ts";
 import type { BoxStatus } from "../status.ts";
 import type { SystemContext } from "../service.ts";
-import { deviceFacts, deviceFinding } from "../../terminals/device-finding.ts";
+import { deviceFacts, deviceFinding } from "../../terminals/index.ts";
 import { type FindingFacts, install, mostNamed } from "./finding.ts";
 
 /** Time for which an unreviewed job is a finding; the list keeps it. */

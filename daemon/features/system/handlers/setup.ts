@@ -5,7 +5,7 @@ import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { setupRoutes } from "../routes/setup.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { openSession } from "../../sign-in/sessions.ts";
+import { openSession } from "../../sign-in/index.ts";
 import type { SystemContext } from "../service.ts";
 import { setupNotice } from "../setup-notice.ts";
 

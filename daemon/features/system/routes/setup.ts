@@ -1,6 +1,6 @@
 // A box without administrator: the first person who claims it becomes its administrator, once.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes/session.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, text } from "../../../http/schemas/shapes.ts";
 

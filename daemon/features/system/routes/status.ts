@@ -1,9 +1,9 @@
 // The status of the box, and its findings.
 import { z } from "zod";
-import { clockView } from "../../network/routes/network.ts";
+import { clockView } from "../../network/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
-import { verification } from "../../credit/routes/ledger.ts";
+import { verification } from "../../credit/routes.ts";
 
 export const statusView = z
   .object({

@@ -7,7 +7,7 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money, unit, zero } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isPresent, type User } from "../../../domain/user.ts";
-import { drawDigits } from "../../people/codes.ts";
+import { drawDigits } from "../../people/index.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";

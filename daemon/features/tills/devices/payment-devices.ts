@@ -9,7 +9,7 @@ import { mostTakenADay } from "../../../domain/takings.ts";
 import type { User } from "../../../domain/user.ts";
 import { shownCode } from "../../../domain/voucher.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import { restCode, voucherIndex } from "../../vouchers/codes.ts";
+import { restCode, voucherIndex } from "../../vouchers/index.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";

@@ -1,11 +1,14 @@
 // Tests payments on the web, refunds and pay-outs over HTTP, as pages and providers use them.
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
 import { deliver } from "../../../../daemon/demo/payments/provider-server.ts";
 import { startStripe, stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
 import { until } from "../../../cluster/until.ts";
 import { ask, browser, furnished, served } from "../../http/asking.ts";
+import { join } from "node:path";
+import { quoinHere } from "../../cli/quoin.ts";
 
 const cards = "/api/v1/payment-contracts/cards";
 
@@ -75,6 +78,11 @@ test("a contract is set and tested, its secrets are never told, and people pay b
     { lines: 1, total: 100_000, differences: [], refused: [], others: 0, inCents: false },
     compared.text,
   );
+  const file = join(it.data, "statement.csv");
+  await writeFile(file, statement);
+  const onCommandLine = await quoinHere(["payment", "compare", "cards", file, "--data", it.data], {});
+  assert.equal(onCommandLine.code, 0, onCommandLine.stderr);
+  assert.match(onCommandLine.stdout, /10[.,]00/);
 });
 
 test("people pay by the contract of their site, and where theirs has none by that for everybody", async () => {
