@@ -26,7 +26,7 @@ import { beginningOf, dayAt } from "../../runtime/days.ts";
 import { deviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { ofJob, statementRows } from "../credit/index.ts";
 import { withFormer } from "../../http/find-user.ts";
-import type { ReportSources } from "./service.ts";
+import type { ReportSources } from "./report-sources.ts";
 import { dayMs } from "../../domain/time-units.ts";
 
 /** Movements in a statement: forty a day for a year. */

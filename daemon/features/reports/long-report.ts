@@ -6,7 +6,7 @@ import type { MoreRows, ReportFileOrder } from "./files.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 import type { Language } from "../../words/index.ts";
 import { siteName } from "./site-name.ts";
-import type { ReportSources } from "./service.ts";
+import type { ReportSources } from "./report-sources.ts";
 import { isPaged, type ReportQuery, reportTable } from "./build-report.ts";
 
 /** Most lines of a PDF: more take minutes to lay out, and are not read on paper. */

@@ -12,7 +12,7 @@ import { type Language, languageOf } from "../../words/index.ts";
 import { languageFor, peopleWith } from "../notifications/index.ts";
 import { longReport, mostPdfRows, rowsOf } from "./long-report.ts";
 import { siteName } from "./site-name.ts";
-import type { ReportSources } from "./service.ts";
+import type { ReportSources } from "./report-sources.ts";
 
 /** A report may be late by this. */
 const lookEveryMs = 10 * 60_000;

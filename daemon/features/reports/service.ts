@@ -17,6 +17,3 @@ export interface ReportsService extends ReportsNeeds {
 }
 
 export type ReportsContext = Core & ReportsService;
-
-/** What is needed to build a report. */
-export type ReportSources = Core & Pick<ReportsNeeds, "cluster">;
