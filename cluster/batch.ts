@@ -45,11 +45,11 @@ export class Batch {
     return {
       compares,
       writes: Array.from(this.writes, ([key, value]) => ({ key, value })),
-      otherwise: this.compared(),
+      otherwise: this.comparedKeys(),
     };
   }
 
-  compared(): readonly string[] {
+  comparedKeys(): readonly string[] {
     return [...this.#compares.keys()];
   }
 

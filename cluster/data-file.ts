@@ -35,7 +35,7 @@ export class DataFile {
         `LMDB reads revision ${this.summary.revision}, the check of the file ${found?.revision ?? 0}`,
       );
     this.#witness = openWitness(witnessFile(directory));
-    if (this.summary.revision > 0) this.#witness.saw(this.summary.revision);
+    if (this.summary.revision > 0) this.#witness.recordRevision(this.summary.revision);
   }
 
   entry(key: string): Entry | undefined {
@@ -70,7 +70,7 @@ export class DataFile {
     await this.#file.write(puts, forgotten);
     this.#file.show();
     this.summary = draft.summary;
-    this.#witness.saw(draft.summary.revision);
+    this.#witness.recordRevision(draft.summary.revision);
   }
 
   /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */

@@ -155,7 +155,7 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
         `what these commands read changed ${mostTries} times before they could be committed`,
       );
     }
-    for (const [i, key] of batch.compared().entries())
+    for (const [i, key] of batch.comparedKeys().entries())
       this.#learn(key, answer.found[i]?.value, answer.found[i]?.revision ?? answer.revision);
     this.#waiting = [...decided.map(({ proposal }) => proposal), ...this.#waiting];
   }

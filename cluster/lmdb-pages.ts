@@ -47,7 +47,7 @@ export function walkPages(file: string, visit: (key: Buffer, value: Buffer) => v
     walk.tree(walk.meta.main, visit, Buffer.compare);
     walk.tree(
       walk.meta.free,
-      (_, list) => walk.freed(list),
+      (_, list) => walk.checkFreeList(list),
       (a, b) => Number(a.readBigUInt64LE(0) - b.readBigUInt64LE(0)),
     );
   } finally {
@@ -99,7 +99,7 @@ class Walk {
   }
 
   /** One record of the free list: a count, then page numbers; a negative number is the length of a run, 0 a hole. */
-  freed(list: Buffer): void {
+  checkFreeList(list: Buffer): void {
     check(list.length >= 8 && list.length % 8 === 0, "a record of the free list has an odd size");
     const count = Number(list.readBigInt64LE(0));
     check(count >= 0 && (count + 1) * 8 <= list.length, "a record of the free list is longer than it is");

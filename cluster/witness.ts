@@ -7,7 +7,7 @@ const size = 16;
 
 export interface Witness {
   /** Not synced: it may lag behind after a power cut, and never runs ahead, because it is written after the commit. */
-  saw(revision: number): void;
+  recordRevision(revision: number): void;
   close(): void;
 }
 
@@ -17,7 +17,7 @@ export function openWitness(file: string): Witness {
   const fd = openSync(file, "r+");
   const record = Buffer.alloc(size);
   return {
-    saw(revision) {
+    recordRevision(revision) {
       record.writeBigUInt64LE(BigInt(revision), 0);
       record.writeUInt32LE(crc32(record.subarray(0, 8)), 8);
       try {

@@ -50,9 +50,9 @@ export interface Accounting {
    * Commits, then answers. A refusal too is answered only after the keys it read were compared. `shown`: the token of the browser it was asked for
    * with, which is never kept. Throws Fault store-unavailable or store-ambiguous.
    */
-  propose<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>>;
+  execute<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>>;
   /** Answers a query at once, from this box's projection. */
-  ask<N extends QueryName>(query: Query<N>): Answer<N>;
+  query<N extends QueryName>(query: Query<N>): Answer<N>;
   /** Every fact committed from now on. The answer stops the calls. `tell` must not throw and must not wait. */
   follow(tell: (fact: Fact) => void): () => void;
   /** Rows not yet in the ledger, oldest first, with the revision they were committed at. Reads the whole outbox. */
@@ -62,8 +62,8 @@ export interface Accounting {
 
 /** Adds this browser's token to all requests. */
 export const shownWith = (accounting: Accounting, shown: string): Accounting => ({
-  propose: (command) => accounting.propose(command, shown),
-  ask: (query) => accounting.ask(query),
+  execute: (command) => accounting.execute(command, shown),
+  query: (query) => accounting.query(query),
   follow: (tell) => accounting.follow(tell),
   rows: (limit) => accounting.rows(limit),
   get revision() {
@@ -154,7 +154,7 @@ export class BoxAccounting implements Accounting {
     this.#unfollow = deps.replica.follow((changes) => this.#apply(changes));
   }
 
-  async propose<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>> {
+  async execute<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>> {
     try {
       const { outcome, revision } = await this.#deps.propose(command as Command, shown);
       // A refusal changed nothing that could be looked for.
@@ -169,7 +169,7 @@ export class BoxAccounting implements Accounting {
     }
   }
 
-  ask<N extends QueryName>(query: Query<N>): Answer<N> {
+  query<N extends QueryName>(query: Query<N>): Answer<N> {
     return answer(query, this.#reader);
   }
 
@@ -184,7 +184,7 @@ export class BoxAccounting implements Accounting {
 
   /** Reads all users, so that lists of them answer at once; others work in between. */
   learnPeople(breathe: () => Promise<void>): Promise<void> {
-    return this.#people.learn(breathe, { aborted: () => this.#closed });
+    return this.#people.preload(breathe, { aborted: () => this.#closed });
   }
 
   /** Number of rows that are not yet in the ledger. */

@@ -227,7 +227,7 @@ async function build(
     engine,
     keys,
     rename: renaming(settings, box),
-    isInUse: () => money.moved() || accounting.ask({ name: "jobs" }).length > 0,
+    isInUse: () => money.moved() || accounting.query({ name: "jobs" }).length > 0,
   });
   const { addresses, notice } = await startFeatures(core, {
     engine,

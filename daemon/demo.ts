@@ -92,12 +92,12 @@ async function school(): Promise<Result> {
   );
   await bringPupils();
   await openPaymentPage();
-  if (await directory.bring(box, password))
+  if (await directory.startAndImport(box, password))
     tell("The pupils come from a list, the teachers from a directory (OpenLDAP).");
   const screen = await openScreen(box);
   const result = await printOnce(box, paperOf({ name: "hall" }), tell);
   for (const { login, title, leaves } of waiting) await box.submit(documentOf(leaves), login, title);
-  await box.priced(waiting.length);
+  await box.waitForPrices(waiting.length);
   tellLinks(box, { screen, password, onNetwork }, tell);
   return result;
 }
@@ -106,7 +106,7 @@ async function school(): Promise<Result> {
 async function bringPupils(): Promise<void> {
   const list = join(data, "eleves.csv");
   await writeFile(list, pupilsList);
-  await box.quietly("sources", "file", "eleves", list);
+  await box.runQuietly("sources", "file", "eleves", list);
 }
 
 /** Payments on the web at a simulated provider, which speaks Stripe's protocol; and pages for people without an account. */
@@ -115,7 +115,7 @@ async function openPaymentPage(): Promise<void> {
   const { address } = provider;
   const fields = { key: stripeKey, endpoint: stripeEndpoint, address };
   const amounts = [50_000, 100_000, 200_000];
-  await box.ask("PUT", "/api/v1/payment-contracts/carte", {
+  await box.callApi("PUT", "/api/v1/payment-contracts/carte", {
     provider: "stripe",
     title: "Carte bancaire",
     offered: true,
@@ -143,7 +143,7 @@ async function serve(): Promise<void> {
   await new Promise<void>((resolve) => {
     process.once("SIGINT", resolve);
     process.once("SIGTERM", resolve);
-    void box.gone().then(resolve);
+    void box.waitForExit().then(resolve);
   });
   // Programs that still run would write into the folder again.
   directory.stop();

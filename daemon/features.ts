@@ -99,7 +99,7 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   });
   core.shutdown.add("api", () => api.stop());
   Object.assign(listening, api.addresses);
-  core.guard.listens(Object.values(portsOf(listening)));
+  core.guard.addOwnPorts(Object.values(portsOf(listening)));
   await services.printers.announce();
   return {
     addresses: listening,
@@ -277,8 +277,8 @@ export function createWebApp(core: Core, services: Services): WebApp {
     handlers: joinHandlers(services),
     sessions: services.signIn,
     probes: system.probes({ ...core, ...services.system }),
-    isOwnName: (name) => services.network.certificates.knows(name),
-    isNew: () => services.system.setup.isOpen() && core.accounting.ask({ name: "user-count" }) === 0,
+    isOwnName: (name) => services.network.certificates.isOwnName(name),
+    isNew: () => services.system.setup.isOpen() && core.accounting.query({ name: "user-count" }) === 0,
     followPrinters: (changed) => services.printers.printers.follow(changed),
     takesForeignOrigin: (request) => signIn.bringsAnswer(request) || payments.bringsPayment(request),
     addOtherAddresses(server, languageFor) {

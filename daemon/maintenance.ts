@@ -67,7 +67,7 @@ export function keepBooks(parts: KeepingParts): { keeper: Keeper; verifier: Veri
     },
     { clock, log },
   );
-  void verify.soon(); // beside the work of starting: books take a second for each hundred thousand rows
+  void verify.runNow(); // beside the work of starting: books take a second for each hundred thousand rows
   shutdown.add("verification", () => verify.stop());
   const trimming = every(trimEveryMs, "trim the store", async () => void (await trim(parts)), { clock, log });
   shutdown.add("trimming", () => trimming.stop());

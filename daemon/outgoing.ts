@@ -8,7 +8,7 @@ import type { Clock } from "./runtime/clock.ts";
 import type { BoxSettings } from "./settings.ts";
 
 interface OutgoingParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly settings: Pick<BoxSettings, "config" | "follow">;
   readonly clock: Clock;
 }
@@ -37,16 +37,16 @@ const placeOf = (address: string): HostAndPort => {
 };
 
 interface GuardParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly config: Pick<Config, "listen" | "cluster" | "printers">;
 }
 
 /** Builds the guard from ledger and settings; listeners whose ports are chosen as they open are added then. */
 function guardOf({ accounting, config: { listen, cluster, printers } }: GuardParts): Guard {
   const boxes = (): HostAndPort[] =>
-    accounting.ask({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
+    accounting.query({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
   const guard = new Guard(boxes, printers.ports);
-  guard.listens([
+  guard.addOwnPorts([
     listen.lpd?.port,
     listen.raw?.port,
     cluster.listen.port,

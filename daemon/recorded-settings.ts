@@ -11,7 +11,7 @@ import type { Log } from "./runtime/log.ts";
 import type { BoxSettings } from "./settings.ts";
 
 export interface SettingsRecord {
-  readonly accounting: Pick<BoxAccounting, "ask" | "propose">;
+  readonly accounting: Pick<BoxAccounting, "query" | "execute">;
   readonly box: BoxId;
   readonly config: Config;
   /** Fingerprints of those with which people's secrets are stored. */
@@ -29,7 +29,7 @@ export async function recordSettings({
 }: SettingsRecord): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   const { currency } = config;
-  await accounting.propose({
+  await accounting.execute({
     name: "init-box",
     by,
     box,
@@ -37,8 +37,8 @@ export async function recordSettings({
     incarnation: newId(),
     currency,
   });
-  await accounting.propose({ name: "set-notices", by, notices: noticesOf(config) });
-  await accounting.propose({ name: "report-box", by, box, issuer: config.receipts.issuer ?? "", keys });
+  await accounting.execute({ name: "set-notices", by, notices: noticesOf(config) });
+  await accounting.execute({ name: "report-box", by, box, issuer: config.receipts.issuer ?? "", keys });
 }
 
 /**
@@ -49,9 +49,9 @@ export async function recordNotices(
   { accounting, box, config }: SettingsRecord,
   changed: readonly string[],
 ): Promise<Refusal | undefined> {
-  const notices = noticesAfter(accounting.ask({ name: "notices" }), noticesOf(config), changed);
+  const notices = noticesAfter(accounting.query({ name: "notices" }), noticesOf(config), changed);
   if (notices === undefined) return undefined;
-  const done = await accounting.propose({ name: "set-notices", by: { kind: "box", name: box }, notices });
+  const done = await accounting.execute({ name: "set-notices", by: { kind: "box", name: box }, notices });
   return isRefusal(done) ? done : undefined;
 }
 

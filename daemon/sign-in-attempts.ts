@@ -16,7 +16,7 @@ export interface Subject {
 const mostWaiting = 256;
 
 export class SignInAttempts {
-  readonly #accounting: Pick<Accounting, "propose" | "ask">;
+  readonly #accounting: Pick<Accounting, "execute" | "query">;
   readonly #clock: Clock;
   readonly #by: Actor;
   readonly #underWay = new Map<string, number>();
@@ -24,7 +24,7 @@ export class SignInAttempts {
   readonly #uncounted = new Map<string, number[]>();
   #waiting: (() => void)[] = [];
 
-  constructor(accounting: Pick<Accounting, "propose" | "ask">, clock: Clock, by: Actor) {
+  constructor(accounting: Pick<Accounting, "execute" | "query">, clock: Clock, by: Actor) {
     this.#accounting = accounting;
     this.#clock = clock;
     this.#by = by;
@@ -55,9 +55,9 @@ export class SignInAttempts {
   /** The right PIN or password ends the counting for this person; places and the box go on. Failing to is no reason to refuse the person. */
   async forgive(subject: string): Promise<void> {
     this.#uncounted.delete(subject);
-    if (this.#accounting.ask({ name: "locked-until", subject }).length === 0) return;
+    if (this.#accounting.query({ name: "locked-until", subject }).length === 0) return;
     try {
-      await this.#accounting.propose({ name: "forgive-tries", subject, by: this.#by });
+      await this.#accounting.execute({ name: "forgive-tries", subject, by: this.#by });
     } catch (error) {
       if (!(error instanceof Fault)) throw error;
     }
@@ -90,7 +90,7 @@ export class SignInAttempts {
     const now = this.#clock.now();
     for (const { subject, limit } of subjects) {
       const known = [
-        ...this.#accounting.ask({ name: "locked-until", subject }),
+        ...this.#accounting.query({ name: "locked-until", subject }),
         ...(this.#uncounted.get(subject) ?? []),
       ].sort((a, b) => a - b);
       const underWay = withUnderWay
@@ -104,7 +104,7 @@ export class SignInAttempts {
 
   async #count(subjects: readonly Subject[]): Promise<void> {
     try {
-      const counted = await this.#accounting.propose({ name: "count-wrong-try", subjects, by: this.#by });
+      const counted = await this.#accounting.execute({ name: "count-wrong-try", subjects, by: this.#by });
       if (!isRefusal(counted)) return;
     } catch (error) {
       this.#countHere(subjects);

@@ -36,7 +36,7 @@ const paidKeptMs = 60 * 24 * hourMs;
 const unpaidKeptMs = 30 * 24 * hourMs;
 
 export interface TrimmingParts {
-  readonly accounting: Pick<BoxAccounting, "trim" | "ask">;
+  readonly accounting: Pick<BoxAccounting, "trim" | "query">;
   readonly books: Pick<Books, "findCommand">;
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** Revision that every ledger of the cluster has reached. */
@@ -61,7 +61,7 @@ export async function trimStore({
   const isKnownWithout = ({ fingerprint, outcome }: Receipt, id: string): boolean => {
     if (isRefusal(outcome)) return true; // what was still under way then has arrived since
     const command = JSON.parse(fingerprint) as Command;
-    if (command.name === "reserve") return accounting.ask({ name: "job", id: command.job }) === undefined;
+    if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
     return books.findCommand(id as CommandId).length > 0;
   };
   const receipts = await accounting.trim(
@@ -109,7 +109,7 @@ type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
 async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
-  const isErased = (id: UserId): boolean => accounting.ask({ name: "user", id })?.erasedAt !== undefined;
+  const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
   const isDecided = ({ decision, user }: RefundRequest): boolean =>
     (decision !== undefined && isOld(decision.at, unpaidKeptMs)) || isErased(user);
   await accounting.trim("/q/refund/", isDecided, breathe);
@@ -161,13 +161,13 @@ async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> 
       balance === 0 && granted === undefined && reserved === 0 && allowances === 0 && !isQuotaAccount(id)
         ? ownerOf(id)
         : undefined;
-    const user = owner && accounting.ask({ name: "user", id: owner });
+    const user = owner && accounting.query({ name: "user", id: owner });
     return user !== undefined && isOverVisit(user);
   };
   await accounting.trim("/q/account/", isEmpty, breathe);
   await accounting.trim(
     "/q/user/",
-    (user) => isOverVisit(user) && accounting.ask({ name: "user-credit", user: user.id }) === undefined,
+    (user) => isOverVisit(user) && accounting.query({ name: "user-credit", user: user.id }) === undefined,
     breathe,
   );
 }

@@ -44,7 +44,7 @@ export interface Hopper {
   /** False: it is empty, jammed or locked, and can only be asked for its count. */
   readonly canGive: boolean;
   /** Number of coins that it gave in its life. */
-  given(): Promise<number>;
+  countDispensed(): Promise<number>;
   /** Gives so many coins, or as many as it has. Resolves when it has stopped. */
   give(coins: number): Promise<void>;
 }

@@ -15,7 +15,7 @@ export interface DispenserControls {
   /** Driver of the reader at the slot. Absent: any reader of the terminal. */
   readonly reader?: string;
   /** Number of cards that it gave in its life. */
-  given(): Promise<number>;
+  countDispensed(): Promise<number>;
   /** Asks for one card. Answers its number where the dispenser reads it by itself. */
   give(): Promise<string | undefined>;
 }

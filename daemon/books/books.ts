@@ -118,7 +118,7 @@ export class BooksFile {
   }
 
   /** undefined: nothing was kept yet. */
-  kept(): CopyPosition | undefined {
+  readCopyPosition(): CopyPosition | undefined {
     if (this.#kept) return this.#kept;
     const row = this.guard(() => this.database.prepare("SELECT incarnation, revision FROM kept").get());
     return row && { incarnation: String(row.incarnation), revision: Number(row.revision) };

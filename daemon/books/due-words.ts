@@ -78,7 +78,7 @@ export class ErasedPeople {
   }
 
   /** Says whether a text names a user who was there at that time and was erased since. */
-  isIn(text: unknown, at: number): boolean {
+  isMentionedIn(text: unknown, at: number): boolean {
     if (this.#marks.size === 0 || typeof text !== "string") return false;
     const words = text.split(/[\s,;:()"“”«»]+/).filter((word) => word !== "");
     return words.some(
@@ -128,11 +128,11 @@ export function dueWords(row: Row, { retention, erased, now }: WordDeadlines): r
   if (row.kind === "job" && row.stopper !== own && erased.isLogin(row.stopper, row.at)) add("stopper");
   if (row.by.name !== own && erased.isLogin(row.by.name, row.at)) add("by");
   if (own === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
-  if ("subject" in row && erased.isIn(row.subject, row.at)) add("subject", "detail", "reason");
+  if ("subject" in row && erased.isMentionedIn(row.subject, row.at)) add("subject", "detail", "reason");
   for (const [field, text] of Object.entries({
     reason: "reason" in row ? row.reason : "",
     detail: "detail" in row ? row.detail : "",
   }))
-    if (erased.isIn(text, row.at)) add(field as PersonalField);
+    if (erased.isMentionedIn(text, row.at)) add(field as PersonalField);
   return [...due];
 }

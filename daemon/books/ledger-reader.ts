@@ -71,7 +71,7 @@ export interface OpenLedger {
 
 interface LedgerParts extends OpenLedger {
   readonly clock: Clock;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   /** The thread for reports: the first report of a large ledger takes a while, and lists must not wait for it. */
   readonly reporting: Reading;
 }
@@ -85,7 +85,7 @@ export function createLedgerReader({
   reading,
   reporting,
 }: LedgerParts): LedgerReader {
-  const rateAt = (at: number): number | undefined => paymentRateAt(accounting.ask({ name: "vat" }), at);
+  const rateAt = (at: number): number | undefined => paymentRateAt(accounting.query({ name: "vat" }), at);
   const review = new BookReview({ books, rateAt, pause: () => clock.sleep(0) });
   return {
     follow: (tell) => keeper.follow(tell),
@@ -102,21 +102,21 @@ export function createLedgerReader({
     tillRows: (till, asked) => books.tillRows(till, asked),
     archive: (...given) => books.archive(...given),
     archiveRows: (first, last) => books.archiveRows(first, last),
-    use: (...given) => reading.ask("use", ...given),
-    report: oneAtOnce((...given) => reporting.ask("report", ...given)),
-    transactions: oneAtOnce((...given) => reporting.ask("transactions", ...given)),
-    alerts: (...given) => reporting.ask("alerts", ...given),
-    deviceAlerts: (...given) => reporting.ask("deviceAlerts", ...given),
-    lastPrints: (...given) => reporting.ask("lastPrints", ...given),
-    lateJobs: (...given) => reporting.ask("lateJobs", ...given),
-    lateMovements: (...given) => reporting.ask("lateMovements", ...given),
-    ruleTrial: (...given) => reporting.ask("ruleTrial", ...given),
-    takings: (...given) => reading.ask("takings", ...given),
-    printed: (...given) => reading.ask("printed", ...given),
-    endedJobs: (asked) => reading.ask("endedJobs", asked),
-    timeline: (asked) => reading.ask("timeline", asked),
-    receiptRows: (...given) => reading.ask("receiptRows", ...given),
-    formerPerson: (login) => reading.ask("formerPerson", login),
+    use: (...given) => reading.query("use", ...given),
+    report: oneAtOnce((...given) => reporting.query("report", ...given)),
+    transactions: oneAtOnce((...given) => reporting.query("transactions", ...given)),
+    alerts: (...given) => reporting.query("alerts", ...given),
+    deviceAlerts: (...given) => reporting.query("deviceAlerts", ...given),
+    lastPrints: (...given) => reporting.query("lastPrints", ...given),
+    lateJobs: (...given) => reporting.query("lateJobs", ...given),
+    lateMovements: (...given) => reporting.query("lateMovements", ...given),
+    ruleTrial: (...given) => reporting.query("ruleTrial", ...given),
+    takings: (...given) => reading.query("takings", ...given),
+    printed: (...given) => reading.query("printed", ...given),
+    endedJobs: (asked) => reading.query("endedJobs", asked),
+    timeline: (asked) => reading.query("timeline", asked),
+    receiptRows: (...given) => reading.query("receiptRows", ...given),
+    formerPerson: (login) => reading.query("formerPerson", login),
     entries: (asked) => books.entries(asked),
     entry: (id) => books.entry(id),
     rowsAfter: (seq) => books.rowsAfter(seq),

@@ -40,7 +40,7 @@ export class Reading {
   }
 
   /** Asks the thread. Throws what the ledger throws, and Fault overloaded when the thread ends before it has answered. */
-  ask<Name extends keyof Questions>(name: Name, ...given: QuestionInput<Name>): Promise<Answer<Name>> {
+  query<Name extends keyof Questions>(name: Name, ...given: QuestionInput<Name>): Promise<Answer<Name>> {
     this.#awaitRest();
     return new Promise((resolve, reject) => {
       const id = this.#next++;

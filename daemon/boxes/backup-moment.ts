@@ -46,7 +46,7 @@ export async function momentOf(
   for (let waitedMs = 0; waitedMs < patienceMs; waitedMs += againMs) {
     // The ledger is read first: its rows are in the state, or have left it before. The check below sees whether more have left it since.
     const { rows } = books;
-    const kept = books.file.kept();
+    const kept = books.file.readCopyPosition();
     const { revision, items } = await store.range(keys.trimmed, { limit: 1 });
     const { incarnation } = clustered.replica.position;
     const gone = items[0] && (JSON.parse(items[0].value) as Records["/k/trimmed"]);

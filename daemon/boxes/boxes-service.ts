@@ -21,7 +21,7 @@ export interface BoxesServiceParts {
   readonly box: BoxId;
   readonly version: string;
   readonly engine: Engine;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly moves: MembershipChanges;
   readonly tokens: JoinTokens;
   /** Says whether data here would be lost by joining. */
@@ -36,7 +36,7 @@ const notFound = (name: string): Refusal => refuse("no-such-thing", { kind: "box
 /** Creates the service behind the API's routes for the cluster. */
 export function createBoxesService(parts: BoxesServiceParts): Cluster {
   const { box, engine, accounting, moves, tokens, clock, log } = parts;
-  const boxes = (): readonly BoxRecord[] => accounting.ask({ name: "boxes" });
+  const boxes = (): readonly BoxRecord[] => accounting.query({ name: "boxes" });
   const named = (name: string): BoxRecord | undefined =>
     boxes().find((one) => !one.removed && (one.id === name || one.name.toLowerCase() === name.toLowerCase()));
   const mayAct = (): Refusal | undefined => (engine.role === "alone" ? refuse("cluster-none") : undefined);
@@ -58,7 +58,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
         here: box,
         role: engine.role,
         boxes: boxes(),
-        level: accounting.ask({ name: "level" }),
+        level: accounting.query({ name: "level" }),
         // Connection to the others. While the box's own journal is being booked, there is one already.
         link: {
           revision,
@@ -95,8 +95,8 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       if (replaces !== undefined && !former) return notFound(replaces);
       if (former?.id === box) return refuse("box-needed", { name: former.name });
       const { token, hash } = await moves.newToken();
-      tokens.made(hash, by);
-      const made = await accounting.propose({
+      tokens.scheduleExpiry(hash, by);
+      const made = await accounting.execute({
         name: "add-join-token",
         by,
         hash,
@@ -142,7 +142,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       const found = another(name);
       if (isRefusal(found)) return found;
       log.warn("a box is removed", { by: by.name, box: found.name, reason });
-      const done = await accounting.propose({ name: "remove-box", by, box: found.id, reason });
+      const done = await accounting.execute({ name: "remove-box", by, box: found.id, reason });
       return isRefusal(done) ? done : moves.removed(found);
     },
 
@@ -152,7 +152,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       const { setAside, open } = heldBy(engine.replica, found.id);
       const death = { box: found.id, by, reason };
       const kept = await declareDead(
-        { copy: engine.replica, propose: (command) => accounting.propose(command) },
+        { copy: engine.replica, propose: (command) => accounting.execute(command) },
         death,
       );
       if (kept) return kept;
@@ -163,14 +163,14 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     passOver: async (name, by) => {
       const found = member(name);
       if (isRefusal(found)) return found;
-      const done = await accounting.propose({ name: "pass-over-box", by, box: found.id });
+      const done = await accounting.execute({ name: "pass-over-box", by, box: found.id });
       return isRefusal(done) ? done : undefined;
     },
 
     recover: async (name, by) => {
       const refused = mayAct();
       if (refused) return refused;
-      const own = accounting.ask({ name: "box", id: box });
+      const own = accounting.query({ name: "box", id: box });
       if (own?.role !== "voter") return refuse("box-needed", { name: own?.name ?? "" });
       if (name.trim().toLowerCase() !== own.name.toLowerCase())
         return refuse("bad-input", { field: "name", detail: "box-name", box: own.name });
@@ -191,7 +191,7 @@ async function waitForRole(
   role: BoxRole,
 ): Promise<void> {
   const deadline = clock.monotonic() + maxRoleWaitMs;
-  while (accounting.ask({ name: "box", id })?.role !== role && clock.monotonic() < deadline)
+  while (accounting.query({ name: "box", id })?.role !== role && clock.monotonic() < deadline)
     await clock.sleep(rolePollMs);
 }
 
@@ -206,7 +206,7 @@ function storageOf({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnTy
 
 /** Refuses to empty a box with waiting documents or an unbooked journal, which only this box has. */
 function mayBeEmptied({ box, engine, accounting }: BoxesServiceParts): Refusal | undefined {
-  const n = accounting.ask({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box).length;
+  const n = accounting.query({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box).length;
   if (n > 0) return refuse("jobs-wait-here", { n });
   return (engine.clustered?.own.status().undrained ?? 0) > 0 ? refuse("box-cut-off") : undefined;
 }

@@ -237,7 +237,7 @@ function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterPa
   return new Neighbours({
     boxes: () => boxesIn(replica).flatMap(({ id }) => (id === place.node ? [] : [id])),
     revision: () => replica.revision,
-    ask: async (box) => (await peers.call(box, "health", { timeoutMs: 2_000 })).json(),
+    fetchHealth: async (box) => (await peers.call(box, "health", { timeoutMs: 2_000 })).json(),
     clock,
     log: parts.log,
   });

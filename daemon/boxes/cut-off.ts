@@ -116,12 +116,12 @@ export function keepReady(
     // A copy of the state may be behind what was printed: the document itself is not.
     if (!spool.has(job) && !spool.isBeingWritten(job)) return true;
     const given = spool.handed.of(job);
-    return given !== undefined && accounting.ask({ name: "resolution", id: given.reservation }) === undefined;
+    return given !== undefined && accounting.query({ name: "resolution", id: given.reservation }) === undefined;
   };
   late.wanted = (user) =>
     money(
       accounting
-        .ask({ name: "jobs", user, held: true })
+        .query({ name: "jobs", user, held: true })
         .reduce((sum, job) => sum + priceOf(accounting, job.id), 0),
     );
   return accounting.follow((fact) => {
@@ -132,11 +132,11 @@ export function keepReady(
       (fact.job.spoolBox !== box && fact.job.copy !== box)
     )
       return;
-    if (fact.job.sender.user) offline.presence(fact.job.sender.user);
+    if (fact.job.sender.user) offline.notePresence(fact.job.sender.user);
   });
 }
 
 function priceOf(accounting: BoxAccounting, job: JobId): number {
-  const quote = accounting.ask({ name: "quote", job });
+  const quote = accounting.query({ name: "quote", job });
   return isRefusal(quote) ? 0 : quote.total;
 }

@@ -115,7 +115,7 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
     clustered.own.mayStandIn = config.cluster.standIn && etcdOr(log) !== undefined;
     const keepIt = (): Promise<void> => keepPlace({ ...parts, log, tools }, clustered, tokens);
     const keep = every(keepEveryMs, "keep its place among the boxes", keepIt, { clock, log });
-    void keep.soon();
+    void keep.runNow();
     shutdown.add("place", () => void keep.stop());
   }
   const decides = (): boolean => !clustered || engine.link().executor === box;
@@ -152,7 +152,7 @@ async function keepPlace(
         await renew(parts, clustered);
         await report(parts, clustered);
       }
-      return await tokens.endFormer();
+      return await tokens.endStaleTokens();
     } catch (error) {
       if (!(error instanceof StoreUnavailable) && !isFault(error)) throw error;
       if (told !== error.message) log.info("its place is not told yet", { error: error.message });

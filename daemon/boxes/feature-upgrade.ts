@@ -15,7 +15,7 @@ const mayGoBackMs = 10 * 60_000;
 
 interface UpgradeParts {
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   /** Commands are decided on this box now. */
   readonly decides: () => boolean;
   readonly clock: Pick<Clock, "monotonic">;
@@ -26,14 +26,14 @@ interface UpgradeParts {
 export function endingUpgrades({ box, accounting, decides, clock, log }: UpgradeParts): () => Promise<void> {
   let since: number | undefined;
   return async () => {
-    const { newest, late } = upgradeOf(accounting.ask({ name: "boxes" }));
-    if (!decides() || late.length > 0 || newest <= accounting.ask({ name: "level" })) {
+    const { newest, late } = upgradeOf(accounting.query({ name: "boxes" }));
+    if (!decides() || late.length > 0 || newest <= accounting.query({ name: "level" })) {
       since = undefined;
       return;
     }
     since ??= clock.monotonic();
     if (clock.monotonic() - since < mayGoBackMs) return;
-    const raised = await accounting.propose({ name: "raise-level", by: { kind: "box", name: box } });
+    const raised = await accounting.execute({ name: "raise-level", by: { kind: "box", name: box } });
     if (!isRefusal(raised)) log.info("every box is upgraded: what is new begins", raised);
   };
 }

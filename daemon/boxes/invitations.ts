@@ -8,7 +8,7 @@ import type { Log } from "../runtime/log.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
 
 interface InvitationsParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly moves: Pick<MembershipChanges, "newToken">;
   readonly clock: Pick<Clock, "now">;
   readonly log: Log;
@@ -23,7 +23,7 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
   const { accounting, moves, clock, log, mayAct } = parts;
   const open = (): readonly JoinToken[] =>
     accounting
-      .ask({ name: "join-tokens" })
+      .query({ name: "join-tokens" })
       .filter((token) => token.invited && endOfToken(token) > clock.now());
   return {
     invite: async (boxes, by) => {
@@ -41,7 +41,7 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
       const tokens: string[] = [];
       for (const invited of boxes) {
         const { token, hash } = await moves.newToken(invitationMs);
-        const made = await accounting.propose({ name: "add-join-token", by, hash, invited });
+        const made = await accounting.execute({ name: "add-join-token", by, hash, invited });
         if (isRefusal(made)) return made;
         tokens.push(token);
       }
@@ -53,7 +53,7 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
     uninvite: async (name, by) => {
       const token = open().find(({ invited }) => invited?.name === name);
       if (!token) return mayAct() ?? refuse("no-such-thing", { kind: "box", name });
-      const ended = await accounting.propose({ name: "end-join-token", by, hash: token.hash });
+      const ended = await accounting.execute({ name: "end-join-token", by, hash: token.hash });
       return isRefusal(ended) ? ended : undefined;
     },
   };
@@ -61,13 +61,13 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
 
 /** Each name once, and none that a box has already. */
 function taken(
-  accounting: Pick<Accounting, "ask">,
+  accounting: Pick<Accounting, "query">,
   open: readonly JoinToken[],
   names: readonly string[],
 ): Refusal | undefined {
   const used = new Set(
     [
-      ...accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed),
+      ...accounting.query({ name: "boxes" }).filter(({ removed }) => !removed),
       ...open.flatMap(({ invited }) => invited ?? []),
     ].map(({ name }) => name.toLowerCase()),
   );

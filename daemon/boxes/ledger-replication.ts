@@ -61,7 +61,7 @@ export class LedgerReplication {
 
   /** Up to which revision these books hold every row. */
   #has(): number {
-    const kept = this.#parts.books.file.kept();
+    const kept = this.#parts.books.file.readCopyPosition();
     return kept?.incarnation === this.#incarnation ? kept.revision : -1;
   }
 
@@ -192,7 +192,7 @@ export class LedgerReplication {
         const head = JSON.parse((await lines.next()).value ?? "{}") as Head;
         if (head.incarnation !== this.#incarnation || head.revision < this.#trimmed()) continue;
         if (books.rows > 0 && head.hash !== books.hashOf(books.rows)) {
-          this.hasStrayed = books.file.kept()?.incarnation !== this.#incarnation;
+          this.hasStrayed = books.file.readCopyPosition()?.incarnation !== this.#incarnation;
           throw new Fault(
             "data-damaged",
             `the books of ${voter} and of this box are not one history from row ${books.rows} on`,
@@ -236,7 +236,7 @@ export class LedgerReplication {
 
   async *#lend(after: number): AsyncGenerator<string> {
     const { books, clock } = this.#parts;
-    const position = books.file.kept() ?? { incarnation: "", revision: 0 };
+    const position = books.file.readCopyPosition() ?? { incarnation: "", revision: 0 };
     const { rows } = books;
     const hash = books.hashOf(after);
     const head: Head = { ...position, rows, ...defined({ hash }) };

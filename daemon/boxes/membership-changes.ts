@@ -61,7 +61,7 @@ export interface MembershipChangesParts {
   readonly config: Config;
   /** Absent: this box works alone. */
   readonly clustered?: ClusterAccess;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly etcd: string | undefined;
   readonly tools: SigningTools;
   readonly clock: Pick<Clock, "after" | "monotonic" | "sleep">;
@@ -106,7 +106,7 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
       const { identity, address } = clustered as ClusterAccess;
       const { ca } = identity();
       const others = parts.accounting
-        .ask({ name: "boxes" })
+        .query({ name: "boxes" })
         .filter(({ id, role, removed }) => id !== box && role === "voter" && !removed);
       const addresses = [address, ...others.flatMap((one) => one.addresses ?? [])].slice(0, 4);
       return {
@@ -122,7 +122,7 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
     },
     setRole: async (target, role) => {
       if (role === "voter") {
-        const allowed = await parts.accounting.propose({
+        const allowed = await parts.accounting.execute({
           name: "promote-box",
           by: { kind: "box", name: box },
           box: target.id,
@@ -160,7 +160,7 @@ async function takeLeave(parts: MembershipChangesParts, by: Actor): Promise<Refu
   const { clustered, accounting, box } = parts;
   const away = clustered?.place.role === "voter" ? await askVoter(parts, clustered, "unvote") : undefined;
   if (away) return away;
-  const done = await accounting.propose({ name: "remove-box", by, box, reason: "left" });
+  const done = await accounting.execute({ name: "remove-box", by, box, reason: "left" });
   return isRefusal(done) ? done : undefined;
 }
 

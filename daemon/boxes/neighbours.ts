@@ -45,7 +45,7 @@ export interface NeighboursParts {
   readonly boxes: () => readonly string[];
   /** Revision of this box itself. */
   readonly revision: () => number;
-  readonly ask: (box: string) => Promise<Health>;
+  readonly fetchHealth: (box: string) => Promise<Health>;
   readonly clock: Pick<Clock, "now" | "after">;
   readonly log: Pick<Log, "warn">;
 }
@@ -117,7 +117,7 @@ export class Neighbours {
 
   async #hear(box: string): Promise<void> {
     try {
-      const health = await this.#parts.ask(box);
+      const health = await this.#parts.fetchHealth(box);
       // Compared at once: a second later this box has seen more, and so may that one have.
       const behind = Math.max(0, this.#parts.revision() - health.revision);
       const at = this.#parts.clock.now();

@@ -42,23 +42,23 @@ export function heldBy(replica: Keys, box: string): HeldCredit {
 
 interface Parts {
   readonly replica: Keys;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
 }
 
 /** Frees what removed, departed and replaced boxes held. May be repeated wherever it was cut short. */
 export async function freeRemoved({ replica, accounting, by }: Parts): Promise<void> {
-  const removed = accounting.ask({ name: "boxes" }).filter((box) => box.removed);
+  const removed = accounting.query({ name: "boxes" }).filter((box) => box.removed);
   for (const { id: box, removed: { reason } = { reason: "" } } of removed) {
     const { setAside, open, pages } = heldBy(replica, box);
     if (setAside + open + pages > 0)
       await declareDead(
-        { copy: replica, propose: (command) => accounting.propose(command) },
+        { copy: replica, propose: (command) => accounting.execute(command) },
         { box, by, reason },
       );
     // Jobs whose document is there can never be printed.
-    for (const job of accounting.ask({ name: "jobs" }))
+    for (const job of accounting.query({ name: "jobs" }))
       if (job.spoolBox === box && isHeld(job))
-        await accounting.propose({ name: "cancel-job", by, job: job.id, reason });
+        await accounting.execute({ name: "cancel-job", by, job: job.id, reason });
   }
 }

@@ -28,7 +28,7 @@ export interface RenewalParts {
   readonly config: Pick<Config, "box" | "cutOff" | "receipts">;
   /** Fingerprints, by file. */
   readonly keys: Readonly<Record<string, string>>;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly tools: SigningTools;
   readonly log: Log;
 }
@@ -44,8 +44,8 @@ export async function report(
   const { certificate } = identity();
   const fingerprint = fingerprintOf(certificate);
   // Only the founding box has a certificate that was not recorded.
-  const isFirst = accounting.ask({ name: "box", id: box })?.fingerprint === undefined;
-  const said = await accounting.propose({
+  const isFirst = accounting.query({ name: "box", id: box })?.fingerprint === undefined;
+  const said = await accounting.execute({
     name: "report-box",
     by,
     box,
@@ -88,10 +88,10 @@ async function signedHere(
 ): Promise<string | undefined> {
   const ca = voter ? await readCa(data) : undefined;
   if (!ca) return undefined;
-  const { addresses = [] } = accounting.ask({ name: "box", id: box }) ?? {};
+  const { addresses = [] } = accounting.query({ name: "box", id: box }) ?? {};
   const certificate = await sign(ca, csr, { node: box, addresses, voter }, tools);
   const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-  const said = await accounting.propose({ name: "report-box", by: { kind: "box", name: box }, box, renewed });
+  const said = await accounting.execute({ name: "report-box", by: { kind: "box", name: box }, box, renewed });
   if (isRefusal(said)) throw new StoreUnavailable(`this box is not known to its cluster: ${said.refused}`);
   return certificate;
 }

@@ -8,7 +8,7 @@ interface RevokedParts {
   readonly data: string;
   readonly ca: KeyAndCertificate;
   readonly tools: SigningTools;
-  readonly accounting: Pick<Accounting, "ask" | "follow">;
+  readonly accounting: Pick<Accounting, "query" | "follow">;
   readonly log: Pick<Log, "error">;
 }
 
@@ -17,7 +17,7 @@ export function keepRevoked({ data, ca, tools, accounting, log }: RevokedParts):
   let written = "";
   const write = async (): Promise<void> => {
     const gone = accounting
-      .ask({ name: "boxes" })
+      .query({ name: "boxes" })
       .flatMap(({ removed, serials = [], revoked = [] }) => [...revoked, ...(removed ? serials : [])]);
     const serials = [...new Set(gone)].sort();
     if (serials.join() === written) return;

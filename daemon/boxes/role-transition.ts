@@ -222,7 +222,7 @@ function ofNewLife(
 ): void {
   const books = openBooks(join(data, "books.sqlite"));
   try {
-    books.file.append(rows, { incarnation, revision: revision ?? books.file.kept()?.revision ?? 0 });
+    books.file.append(rows, { incarnation, revision: revision ?? books.file.readCopyPosition()?.revision ?? 0 });
   } finally {
     books.close();
   }

@@ -9,32 +9,32 @@ import type { Log } from "../runtime/log.ts";
 
 export interface JoinTokensParts {
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly clock: Pick<Clock, "after" | "now">;
   readonly log: Pick<Log, "warn">;
 }
 
 export interface JoinTokens {
   /** Made in this life. */
-  made(hash: string, by: Actor): void;
+  scheduleExpiry(hash: string, by: Actor): void;
   /** Ends the tokens of earlier runs. */
-  endFormer(): Promise<void>;
+  endStaleTokens(): Promise<void>;
 }
 
 /** Creates the timers that end this box's join tokens, and the clean-up of those from an earlier run. */
 export function joinTokens({ box, accounting, clock, log }: JoinTokensParts): JoinTokens {
   const ours = new Set<string>();
-  const end = (hash: string, by: Actor) => accounting.propose({ name: "end-join-token", by, hash });
+  const end = (hash: string, by: Actor) => accounting.execute({ name: "end-join-token", by, hash });
   return {
-    made: (hash, by) => {
+    scheduleExpiry: (hash, by) => {
       ours.add(hash);
       clock.after(joinTokenMs, () => {
         ours.delete(hash);
         end(hash, by).catch((error: unknown) => log.warn("a join token was not ended", { error }));
       });
     },
-    endFormer: async () => {
-      for (const token of accounting.ask({ name: "join-tokens" })) {
+    endStaleTokens: async () => {
+      for (const token of accounting.query({ name: "join-tokens" })) {
         const { hash, madeBy, invited } = token;
         // A box from a list comes weeks later, after restarts: the wall clock is all there is.
         const isOver = invited ? !isGoodToken(token, clock.now()) : !ours.has(hash);

@@ -72,7 +72,7 @@ export function takeDuties({
     async () => void (decides() && (await upkeep.look())),
     tools,
   );
-  const unfollow = accounting.follow((fact) => void (fact.kind === "boxes" && free.soon()));
+  const unfollow = accounting.follow((fact) => void (fact.kind === "boxes" && free.runNow()));
   shutdown.add("duties", async () => {
     unfollow();
     await Promise.all([free.stop(), replace.stop(), small.stop()]);

@@ -10,7 +10,7 @@ import { isClockOff, type NeighbourStatus } from "./neighbours.ts";
 
 export interface StandInParts {
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   /** Commands are decided on this box now: so enough of them are left. */
   readonly decides: () => boolean;
   readonly seen: (box: BoxId) => NeighbourStatus | undefined;
@@ -45,7 +45,7 @@ export function replaceSilentVoter({
   const isLost = ({ id }: BoxRecord): boolean =>
     clock.monotonic() - (silentSince.get(id) ?? clock.monotonic()) >= lostAfterMs;
   return async () => {
-    const members = accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed);
+    const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
     for (const { id } of members) {
       if (id !== box && seen(id)?.silent) silentSince.set(id, silentSince.get(id) ?? clock.monotonic());
       else silentSince.delete(id);
@@ -59,10 +59,10 @@ export function replaceSilentVoter({
         lost: lost.name,
         standIn: fit.name,
       });
-      const meant = await accounting.propose({ name: "promote-box", by, box: fit.id });
+      const meant = await accounting.execute({ name: "promote-box", by, box: fit.id });
       if (isRefusal(meant)) return;
       await silence(lost.id);
-      await accounting.propose({ name: "demote-box", by, box: lost.id, standIn: fit.id });
+      await accounting.execute({ name: "demote-box", by, box: lost.id, standIn: fit.id });
     } else if (!fit.promoted) return;
     const refused = await letDecide(fit);
     if (refused)

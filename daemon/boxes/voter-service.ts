@@ -46,14 +46,14 @@ export interface ServingParts {
   readonly clustered: ClusterAccess;
   readonly ca: KeyAndCertificate;
   readonly tools: SigningTools;
-  readonly accounting: Pick<Accounting, "ask" | "propose" | "follow">;
+  readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
   readonly log: Log;
 }
 
 type Rest = Pick<ServingParts, "accounting" | "clustered">;
 const knownBoxes = ({ accounting }: Rest, which: (box: BoxRecord) => boolean): readonly KnownBox[] =>
   accounting
-    .ask({ name: "boxes" })
+    .query({ name: "boxes" })
     .filter((box) => !box.removed && which(box))
     .map(({ id, addresses = [], fingerprint }) => ({
       node: id,
@@ -80,18 +80,18 @@ export function serveBoxes(parts: ServingParts): void {
   });
   peers.serve("renew", async ({ node, body }) => {
     const { csr } = await readJson<{ csr: string }>(body);
-    const record = accounting.ask({ name: "box", id: node as BoxId });
+    const record = accounting.query({ name: "box", id: node as BoxId });
     if (!record) return { status: 403, body: { code: "no-member", problem: "this box is not known" } };
     const named = { node, addresses: record.addresses ?? [], voter: record.role === "voter" };
     const certificate = await sign(ca, csr, named, tools);
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-    const done = await accounting.propose({ name: "report-box", by, box: record.id, renewed });
+    const done = await accounting.execute({ name: "report-box", by, box: record.id, renewed });
     if (isRefusal(done))
       return { status: 403, body: { code: done.refused, problem: "this box is not known" } };
     return { body: { certificate } };
   });
   peers.serve("vote", async ({ node, body }) => {
-    const record = accounting.ask({ name: "box", id: node as BoxId });
+    const record = accounting.query({ name: "box", id: node as BoxId });
     if (!record?.promoted)
       return {
         status: 403,
@@ -105,7 +105,7 @@ export function serveBoxes(parts: ServingParts): void {
       tools,
     );
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-    await accounting.propose({ name: "report-box", by, box: record.id, renewed });
+    await accounting.execute({ name: "report-box", by, box: record.id, renewed });
     const members = await voter.membership.add(node, peer, "anew");
     const vote: Vote = {
       certificate,
@@ -140,10 +140,10 @@ async function admit(
 ): Promise<{ certificate: string; welcome: JoinAnswer } | Refusal> {
   const { accounting, ca, tools, data, currency } = parts;
   const { node, name, version, level, addresses, secretHash, csr, returns } = request;
-  if (!accounting.ask({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
+  if (!accounting.query({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
     return refuse("join-token-unknown");
   const certificate = await sign(ca, csr, { node, addresses, voter: false }, tools);
-  const admitted = await accounting.propose({
+  const admitted = await accounting.execute({
     name: "join-box",
     by,
     hash: secretHash,
@@ -165,11 +165,11 @@ async function admit(
 /** Serves a voter's request that this box change its role; an observer's is refused. */
 export function serveBecoming(
   { peers }: ClusterAccess,
-  accounting: Pick<Accounting, "ask">,
+  accounting: Pick<Accounting, "query">,
   become: (role: BoxRole) => Promise<Refusal | undefined>,
 ): void {
   peers.serve("role", async ({ node, body }) => {
-    if (accounting.ask({ name: "box", id: node as BoxId })?.role === "observer")
+    if (accounting.query({ name: "box", id: node as BoxId })?.role === "observer")
       return { status: 403, body: { code: "box-observes", problem: "an observer has no say in this" } };
     const { role } = await readJson<{ role: BoxRole }>(body);
     return { body: (await become(role)) ?? {} };

@@ -78,7 +78,7 @@ export class DemoBox {
   /** Resolves when it has ended. */
   async end(): Promise<void> {
     if (this.#process?.exitCode !== null || this.#process.signalCode !== null) return;
-    const gone = this.gone();
+    const gone = this.waitForExit();
     this.stop();
     await gone;
   }
@@ -88,7 +88,7 @@ export class DemoBox {
   }
 
   /** Resolves when its process is gone. */
-  gone(): Promise<void> {
+  waitForExit(): Promise<void> {
     return new Promise((resolve) => this.#process?.once("exit", () => resolve()));
   }
 
@@ -100,7 +100,7 @@ export class DemoBox {
   }
 
   /** The same, unseen. */
-  async quietly(...args: string[]): Promise<Record<string, unknown>> {
+  async runQuietly(...args: string[]): Promise<Record<string, unknown>> {
     return JSON.parse(await this.#quietly(...args)) as Record<string, unknown>;
   }
 
@@ -111,7 +111,7 @@ export class DemoBox {
   }
 
   /** Calls the API as an operator, by the box's token; or with a cookie, as a screen. */
-  async ask(
+  async callApi(
     method: string,
     path: string,
     body: object,
@@ -155,7 +155,7 @@ export class DemoBox {
   }
 
   /** Waits until so many held jobs have their price. */
-  async priced(count: number): Promise<void> {
+  async waitForPrices(count: number): Promise<void> {
     await this.until("the price of what waits", async () => {
       const { jobs } = JSON.parse(await this.#read("/api/v1/jobs?held=true")) as {
         jobs: { price?: number }[];

@@ -39,7 +39,7 @@ export async function startBoxes(data: string, tell: PrintLine): Promise<Boxes> 
     await Promise.all([...boxes.values()].map((box) => box.end()));
     wires.close();
   };
-  wires.between(names);
+  wires.setBoxes(names);
   try {
     for (const name of names) {
       const place = join(data, name);
@@ -59,8 +59,8 @@ async function settingsOf(name: Name, wires: CuttableLinks): Promise<string> {
   const listen = await freePort();
   const peers = await freePort();
   const client = await freePort();
-  const address = await wires.lay(name, listen);
-  const etcdAddress = await wires.lay(name, peers);
+  const address = await wires.addProxy(name, listen);
+  const etcdAddress = await wires.addProxy(name, peers);
   return `version: 1
 box: { name: ${name} }
 devices: { simulated: true }

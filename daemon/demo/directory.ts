@@ -82,7 +82,7 @@ export class DemoDirectory {
   #server: ChildProcess | undefined;
 
   /** Connects the box to it, and has it read. false: no directory server can run here. */
-  async bring(box: DemoBox, password: string): Promise<boolean> {
+  async startAndImport(box: DemoBox, password: string): Promise<boolean> {
     const folder = join(box.data, "directory");
     const port = await freePort();
     try {
@@ -99,8 +99,8 @@ export class DemoDirectory {
       preset: "openldap",
     };
     const source = "/api/v1/sources/personnel";
-    await box.ask("PUT", source, { title: "Annuaire du lycée", directory, password });
-    await box.ask("POST", `${source}/runs`, {});
+    await box.callApi("PUT", source, { title: "Annuaire du lycée", directory, password });
+    await box.callApi("POST", `${source}/runs`, {});
     return true;
   }
 

@@ -12,11 +12,11 @@ export const hasNetwork = (): boolean =>
 
 /** Opens a screen for the terminal; the jammed printer is jammed by its controls, which can also repair it. */
 export async function openScreen(box: DemoBox): Promise<string> {
-  const { json } = await box.ask("POST", "/api/v1/terminals/hall/screens", {});
+  const { json } = await box.callApi("POST", "/api/v1/terminals/hall/screens", {});
   const { address, token } = json as { address: string; token: string };
-  const { cookie } = await box.ask("POST", "/api/v1/kiosk", { token });
+  const { cookie } = await box.callApi("POST", "/api/v1/kiosk", { token });
   for (const { name, jammed } of printers)
-    if (jammed) await box.ask("PUT", `/api/v1/kiosk/simulation/printers/${name}`, { trouble: "jam" }, cookie);
+    if (jammed) await box.callApi("PUT", `/api/v1/kiosk/simulation/printers/${name}`, { trouble: "jam" }, cookie);
   return address;
 }
 

@@ -32,7 +32,7 @@ interface View {
 }
 
 const view = async (box: DemoBox): Promise<View> =>
-  (await box.quietly("cluster", "status")) as unknown as View;
+  (await box.runQuietly("cluster", "status")) as unknown as View;
 
 export async function tellStory(boxes: Boxes, tell: PrintLine): Promise<StoryResult> {
   await grow(boxes, tell);
@@ -48,10 +48,10 @@ async function grow({ at }: Boxes, tell: PrintLine): Promise<void> {
   );
   await at("hall").quoin("cluster", "init");
   for (const name of ["library", "branch"] as const) {
-    const { token } = await at("hall").quietly("cluster", "token");
+    const { token } = await at("hall").runQuietly("cluster", "token");
     tell(`  $ quoin cluster token                        (at the hall: good for one box, 15 minutes)`);
     tell(`  $ quoin cluster join quoin1.…                (at the ${name})`);
-    await at(name).quietly("cluster", "join", String(token));
+    await at(name).runQuietly("cluster", "join", String(token));
     await at("hall").quoin("cluster", "promote", name);
     await at("hall").until(`the ${name} to decide with the others`, async () =>
       allVote(await view(at("hall")), name),
@@ -84,15 +84,15 @@ async function furnish({ at, paper }: Boxes, tell: PrintLine): Promise<void> {
 }
 
 const credit = async (box: DemoBox): Promise<number> =>
-  Number((await box.quietly("user", "show", "amelie"))["balance"]);
+  Number((await box.runQuietly("user", "show", "amelie"))["balance"]);
 const spendable = async (box: DemoBox): Promise<number> =>
-  Number((await box.quietly("user", "show", "amelie"))["spendable"]);
+  Number((await box.runQuietly("user", "show", "amelie"))["spendable"]);
 
 /** Three sides, one of them in colour: 0.30. */
 const homework = (): Uint8Array => testDocument("Quoin demo");
 
 async function held(box: DemoBox): Promise<readonly { readonly id: string; readonly price?: number }[]> {
-  const { jobs } = (await box.quietly("job", "list", "--held")) as unknown as {
+  const { jobs } = (await box.runQuietly("job", "list", "--held")) as unknown as {
     jobs: { id: string; price?: number }[];
   };
   return jobs.filter(({ price }) => price !== undefined);
@@ -122,8 +122,8 @@ async function elsewhere(boxes: Boxes, tell: PrintLine): Promise<void> {
 /** Card, everything, print, go. */
 async function visit(box: DemoBox, name: Name, tell: PrintLine): Promise<void> {
   tell(`  $ quoin sim card ${card} --terminal ${name}   and 0## on the keypad`);
-  await box.quietly("sim", "card", card, "--terminal", name);
-  await box.quietly("sim", "key", "0##", "--terminal", name);
+  await box.runQuietly("sim", "card", card, "--terminal", name);
+  await box.runQuietly("sim", "key", "0##", "--terminal", name);
 }
 
 const settled = (box: DemoBox, balance: number): Promise<true> =>
@@ -175,7 +175,7 @@ const setAside = async (box: DemoBox, name: string): Promise<number> =>
 async function printAll(box: DemoBox, boxes: Boxes): Promise<string> {
   for (const { id } of await held(box)) {
     const count = papers(boxes);
-    const refused = await box.quietly("job", "release", id, "--printer", "school").then(
+    const refused = await box.runQuietly("job", "release", id, "--printer", "school").then(
       () => undefined,
       (error: unknown) => refusalIn(error),
     );
@@ -215,7 +215,7 @@ async function together(
     .flatMap((row) => (row.kind === "job" ? [row.charged] : []))
     .reduce((sum, amount) => sum + amount, 0);
   for (const name of names) {
-    const verified = await at(name).quietly("ledger", "verify");
+    const verified = await at(name).runQuietly("ledger", "verify");
     if (verified["ok"] !== true)
       throw new Error(`the books of the ${name} do not verify: ${JSON.stringify(verified)}`);
   }

@@ -72,7 +72,7 @@ export async function printWithCups(
 
 /** Presents the card, looks at the one job that waits, and presses print; answers with its line of the log. */
 async function releaseByCard(box: DemoBox, ended: number): Promise<JobRow> {
-  await box.priced(1);
+  await box.waitForPrices(1);
   await box.quoin("sim", "card", card, "--terminal", "hall");
   await box.quoin("sim", "key", "##", "--terminal", "hall");
   const row = await box.until("the paper", async () => (await box.ended())[ended]);

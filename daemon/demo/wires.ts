@@ -21,7 +21,7 @@ export class CuttableLinks {
   }
 
   /** Opens a line to `port` of a box, and answers the port through which others reach it. */
-  lay(box: string, port: number): Promise<number> {
+  addProxy(box: string, port: number): Promise<number> {
     const server = createServer((socket) => this.#carry(socket, box, port));
     this.#servers.push(server);
     return new Promise((resolve) =>
@@ -78,7 +78,7 @@ export class CuttableLinks {
   #boxes: readonly string[] = [];
 
   /** All that there are. */
-  between(boxes: readonly string[]): void {
+  setBoxes(boxes: readonly string[]): void {
     this.#boxes = boxes;
   }
 }

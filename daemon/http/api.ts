@@ -118,7 +118,7 @@ const listenerOf =
     const { user } = principal;
     return {
       who: hasPermission(user, "console.open") ? "all" : { user: user.id, address: addressOf(showing) },
-      stays: () => whoShows(deps, showing, "person").kind === "person",
+      isStillSignedIn: () => whoShows(deps, showing, "person").kind === "person",
     };
   };
 
@@ -129,7 +129,7 @@ function identifyByToken(
   language: Language,
   now: number,
 ): Principal | Problem {
-  const principal = verifier.enter(request.headers.authorization, request.ip, request.method === "GET");
+  const principal = verifier.authenticate(request.headers.authorization, request.ip, request.method === "GET");
   if ("kind" in principal) {
     if (principal.kind === "anonymous") reply.header("www-authenticate", 'Bearer realm="quoin"');
     return principal;

@@ -50,13 +50,13 @@ const kioskDays = 400;
 /** Principal of these cookies, for a route of this kind: one browser may be a screen and a signed-in user at once. */
 export function whoShows(deps: Core & SessionChecks, request: BrowserRequest, who: RouteAudience): Principal {
   if (who === "kiosk") {
-    const screen = shown(deps, request, "kiosk", (id) => deps.accounting.ask({ name: "screen", id }));
+    const screen = shown(deps, request, "kiosk", (id) => deps.accounting.query({ name: "screen", id }));
     return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
   }
-  const session = shown(deps, request, "session", (id) => deps.accounting.ask({ name: "session", id }));
+  const session = shown(deps, request, "session", (id) => deps.accounting.query({ name: "session", id }));
   if (!session || isOver(session, deps.clock.now()) || (session.onlyAt ?? deps.box) !== deps.box)
     return { kind: "anonymous" };
-  const found = deps.accounting.ask({ name: "user", id: session.user });
+  const found = deps.accounting.query({ name: "user", id: session.user });
   if (!found || !isPresent(found, deps.clock.now()) || !isOfNow(session, found)) return { kind: "anonymous" };
   // Without the second factor that the settings ask for a role is worth nothing.
   const user = needsSecondFactor(deps, found) ? { ...found, roles: [] } : found;
@@ -95,7 +95,7 @@ export function askingWith(deps: Core, request: BrowserRequest): Core {
 function see(deps: Core, id: string): void {
   const by = { kind: "box", name: "api" } as const;
   deps.accounting
-    .propose({ name: "see-session", by, hash: id })
+    .execute({ name: "see-session", by, hash: id })
     .catch((error) => deps.log.debug("a session was not marked as seen", { error }));
 }
 

@@ -36,7 +36,7 @@ const labelOf = (all: readonly SettingState[], refused: Refusal, language: Langu
 };
 
 export const observes = ({ accounting, box }: Core): boolean =>
-  accounting.ask({ name: "box", id: box })?.role === "observer";
+  accounting.query({ name: "box", id: box })?.role === "observer";
 
 /** Notifications are the same at all boxes: the ledger holds them. */
 export const isShared = (name: string): boolean => name.startsWith("messages.");

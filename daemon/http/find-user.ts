@@ -16,9 +16,9 @@ export function withUser<A>(deps: Core, login: string, act: (user: User) => A): 
 
 /** The login of a closed user means no other: a repeated top-up must not reach another person. */
 function presentUser({ accounting }: Core, login: string): User | undefined {
-  const user = accounting.ask({ name: "user-by-login", login });
-  if (user || accounting.ask({ name: "closed-users", login }).length > 0) return user;
-  return accounting.ask({ name: "user-by-name", typed: login });
+  const user = accounting.query({ name: "user-by-login", login });
+  if (user || accounting.query({ name: "closed-users", login }).length > 0) return user;
+  return accounting.query({ name: "user-by-name", typed: login });
 }
 
 /**
@@ -27,11 +27,11 @@ function presentUser({ accounting }: Core, login: string): User | undefined {
  */
 export function withAnybody<A>(deps: Core, login: string, act: (user: User) => A): A | Refusal {
   const present =
-    presentUser(deps, login) ?? deps.accounting.ask({ name: "user", id: login.toLowerCase() as UserId });
+    presentUser(deps, login) ?? deps.accounting.query({ name: "user", id: login.toLowerCase() as UserId });
   if (present) return act(present);
-  const left = deps.accounting.ask({ name: "closed-users", login });
+  const left = deps.accounting.query({ name: "closed-users", login });
   const [one, another] =
-    left.length > 1 ? deps.accounting.ask({ name: "closed-users", login, owed: true }) : left;
+    left.length > 1 ? deps.accounting.query({ name: "closed-users", login, owed: true }) : left;
   if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
   return one ? act(one) : noSuchUser(login);
 }
@@ -46,7 +46,7 @@ export async function withFormer<A>(
   if (!isRefusal(found)) return await act(found.user);
   const former =
     found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
-  if (!former || deps.accounting.ask({ name: "user", id: former.id })) return found;
+  if (!former || deps.accounting.query({ name: "user", id: former.id })) return found;
   const { id, login } = former;
   return await act({
     id,

@@ -25,7 +25,7 @@ const maxPayload = 1_024;
 export interface AdmittedListener {
   readonly who: Listener;
   /** Says whether the user is still signed in. */
-  readonly stays: () => boolean;
+  readonly isStillSignedIn: () => boolean;
 }
 
 interface Connection extends AdmittedListener {
@@ -79,7 +79,7 @@ export function addLive(
   const beat = (): (() => void) =>
     deps.clock.after(pingMs, () => {
       for (const connection of connections) {
-        if (!connection.answered || !connection.stays()) connection.socket.terminate();
+        if (!connection.answered || !connection.isStillSignedIn()) connection.socket.terminate();
         connection.answered = false;
         connection.socket.ping();
       }

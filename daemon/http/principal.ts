@@ -111,7 +111,7 @@ export class TokenVerifier {
   }
 
   /** `until`: this address has been wrong too often and must wait. */
-  enter(
+  authenticate(
     authorization: string | undefined,
     address: string,
     reads = true,
@@ -141,11 +141,11 @@ const digest = (text: string): Buffer => createHash("sha256").update(text).diges
 /** Key with this token, where it is in force. Its use is recorded once an hour, without delaying the request. */
 export function keyWith({ accounting, secrets, clock, log }: Core, token: string): ApiKey | undefined {
   const hash = secrets.tokenHash(token);
-  const key = accounting.ask({ name: "api-keys" }).find((each) => each.hash === hash);
+  const key = accounting.query({ name: "api-keys" }).find((each) => each.hash === hash);
   if (!key || isKeyOver(key, clock.now())) return undefined;
   if (clock.now() - (key.seenAt ?? 0) >= seenEveryMs)
     accounting
-      .propose({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
+      .execute({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
       .catch((error) => log.debug("the use of an API key was not recorded", { error }));
   return key;
 }

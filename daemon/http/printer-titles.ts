@@ -4,7 +4,7 @@ import type { Core } from "../core.ts";
 
 /** Name of a printer for people, where it has one. */
 export function titleOf({ accounting }: Pick<Core, "accounting">, printer: PrinterName): { title?: string } {
-  const { title } = accounting.ask({ name: "printer", printer }) ?? {};
+  const { title } = accounting.query({ name: "printer", printer }) ?? {};
   return title === undefined ? {} : { title };
 }
 
@@ -16,6 +16,6 @@ export const printerName = (deps: Pick<Core, "accounting">, printer: PrinterName
 export const printerTitles = ({ accounting }: Pick<Core, "accounting">): Record<string, string> =>
   Object.fromEntries(
     accounting
-      .ask({ name: "printers" })
+      .query({ name: "printers" })
       .flatMap(({ name, title }) => (title === undefined ? [] : [[name, title]])),
   );

@@ -10,12 +10,12 @@ import type { Core } from "../core.ts";
 
 /** The same where the permission holds everywhere. */
 export function narrowed(deps: Core, user: User, permission: Permission): Core {
-  const departments = deps.accounting.ask({ name: "units", kind: "department" });
+  const departments = deps.accounting.query({ name: "units", kind: "department" });
   const headed = departments.flatMap(({ unit }) => (unit.manager === user.id ? [unit.name] : []));
   const reach = reachOf(user, permission, headed);
   if (reach === "everywhere") return deps;
   const includesUser = (id: UserId | undefined): boolean => {
-    const person = id === undefined ? undefined : deps.accounting.ask({ name: "user", id });
+    const person = id === undefined ? undefined : deps.accounting.query({ name: "user", id });
     return person !== undefined && isWithin(reach, person);
   };
   const scope = { reach, permission, includesUser };
@@ -24,8 +24,8 @@ export function narrowed(deps: Core, user: User, permission: Permission): Core {
 
 /** Applies the `scope` of each query's entry. Commands are checked when they are decided. */
 const accountingWithin = (accounting: Accounting, scope: OperatorScope): Accounting => ({
-  propose: (command, shown) => accounting.propose(command, shown),
-  ask: (query) => answerInScope(query, scope, (unscoped) => accounting.ask(unscoped)),
+  execute: (command, shown) => accounting.execute(command, shown),
+  query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),
   follow: (tell) => accounting.follow(tell),
   rows: (limit) => accounting.rows(limit),
   get revision() {
@@ -36,16 +36,16 @@ const accountingWithin = (accounting: Accounting, scope: OperatorScope): Account
 /** Names every member instead of spreading `books`, so that a new search does not compile until it is here. */
 function booksWithin({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
   const isSeen = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
-  const users = (): readonly UserId[] => accounting.ask({ name: "people-within", reach });
+  const users = (): readonly UserId[] => accounting.query({ name: "people-within", reach });
   // A department's past is its own: it keeps the pages of those who left, and has none that others brought along.
   const isSeenDevice = ({ device: { kind, name } }: { readonly device: AlertDevice }): boolean => {
     const printer =
-      kind === "printer" ? accounting.ask({ name: "printer", printer: name as PrinterName }) : undefined;
+      kind === "printer" ? accounting.query({ name: "printer", printer: name as PrinterName }) : undefined;
     return kind === "box" || (printer !== undefined && isPrinterSeen(reach, printer));
   };
   const { sites, departments } = reach;
   const reported = () => ({
-    users: accounting.ask({ name: "people-within", reach: { sites, departments: [] } }),
+    users: accounting.query({ name: "people-within", reach: { sites, departments: [] } }),
     departments,
   });
   return {

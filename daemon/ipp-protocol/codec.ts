@@ -43,7 +43,7 @@ export interface DecodedMessage {
 export function decode(bytes: Uint8Array, most: number = Number.POSITIVE_INFINITY): DecodedMessage {
   const reader = new MessageReader(most);
   const decoded = reader.push(bytes);
-  if (decoded === undefined) throw reader.cutShort();
+  if (decoded === undefined) throw reader.truncationError();
   return decoded;
 }
 
@@ -101,7 +101,7 @@ export class MessageReader {
   }
 
   /** Error for a stream that ended before the message did. */
-  cutShort(): BadMessage {
+  truncationError(): BadMessage {
     return this.#bad("The request ended before its end-of-attributes tag.");
   }
 

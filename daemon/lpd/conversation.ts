@@ -30,21 +30,21 @@ const longestControl = 64 * 1024;
 
 /** Reads a client's one command and carries it out. Throws ClientGone, and what the service throws. */
 export async function converse(wire: LpdConnection, service: LpdService): Promise<void> {
-  const line = await wire.line();
+  const line = await wire.readLine();
   if (line === undefined) return;
   const command = readCommand(line);
   switch (command?.wants) {
     case "wake":
-      return wire.say(service.takes(command.queue) ? yes : no);
+      return wire.reply(service.takes(command.queue) ? yes : no);
     case "state":
-      return wire.say(service.state(command.queue, { ...command, address: wire.address }));
+      return wire.reply(service.state(command.queue, { ...command, address: wire.address }));
     case "receive":
-      if (!service.takes(command.queue)) return wire.say(no);
-      wire.say(yes);
+      if (!service.takes(command.queue)) return wire.reply(no);
+      wire.reply(yes);
       return receive(wire, service, command.queue);
     default:
       // Jobs are removed by who proves to own them, and a name proves nothing.
-      return wire.say(no);
+      return wire.reply(no);
   }
 }
 
@@ -54,18 +54,18 @@ async function receive(wire: LpdConnection, service: LpdService, queue: string):
     keep: (document, bytes) => service.keep(document, bytes),
   });
   try {
-    for (let line = await wire.line(); line !== undefined; line = await wire.line()) {
+    for (let line = await wire.readLine(); line !== undefined; line = await wire.readLine()) {
       const part = readPart(line);
-      if (part === undefined || part.part === "abort") return wire.say(part ? yes : no);
+      if (part === undefined || part.part === "abort") return wire.reply(part ? yes : no);
       const { name, bytes } = part;
-      if (part.part === "control" && (bytes === undefined || bytes > longestControl)) return wire.say(no);
-      wire.say(yes);
-      const file = wire.file(bytes);
+      if (part.part === "control" && (bytes === undefined || bytes > longestControl)) return wire.reply(no);
+      wire.reply(yes);
+      const file = wire.readFile(bytes);
       const taken = await (part.part === "control"
         ? jobs.takeControl(readControl(await wholeOf(file)))
         : jobs.takeDocument(name, bytes, file));
       await file.drain();
-      wire.say(taken ? yes : no);
+      wire.reply(taken ? yes : no);
     }
     await jobs.finish();
   } finally {

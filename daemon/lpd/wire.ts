@@ -39,7 +39,7 @@ export class LpdConnection {
   }
 
   /** Without its end; undefined where the client has no more to say. Throws ClientGone. */
-  async line(): Promise<string | undefined> {
+  async readLine(): Promise<string | undefined> {
     let line: Buffer = Buffer.alloc(0);
     for (;;) {
       const chunk = await this.#next();
@@ -56,7 +56,7 @@ export class LpdConnection {
   }
 
   /** So many bytes and the zero behind them, without which they are not whole (RFC 1179 §6); undefined: all that comes. Reading throws ClientGone. */
-  file(bytes: number | undefined): IncomingFile {
+  readFile(bytes: number | undefined): IncomingFile {
     let left = bytes ?? Number.POSITIVE_INFINITY;
     let over = false;
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
@@ -84,7 +84,7 @@ export class LpdConnection {
   }
 
   /** A byte, or a page at most: the kernel takes it. */
-  say(text: string): void {
+  reply(text: string): void {
     this.#socket.write(text);
   }
 

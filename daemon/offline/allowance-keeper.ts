@@ -97,14 +97,14 @@ export class AllowanceKeeper {
   }
 
   /** The copy shows it changed. */
-  changed(account: AccountId): void {
+  onAllowanceChanged(account: AccountId): void {
     if (!this.#parts.localCredit.record(account)?.recalled) return;
     this.#recalled.add(account);
     this.giveBack(account);
   }
 
   /** The journal grew: what was in a release that is over may be given back now. */
-  wrote(): void {
+  onJournalWritten(): void {
     for (const account of this.#recalled) this.giveBack(account);
   }
 
@@ -138,13 +138,13 @@ export class AllowanceKeeper {
   #lookLater(): void {
     this.#parts.clock.after(lookEveryMs, () => {
       if (this.#stopped) return;
-      this.look();
+      this.returnUnneeded();
       this.#lookLater();
     });
   }
 
   /** Gives back allowances that are idle, recalled, of users who are unlimited by now, or of quotas that have shrunk below them. */
-  look(): void {
+  returnUnneeded(): void {
     const { copy, box, localCredit, executor, clock, idleMs, flows, online } = this.#parts;
     if (!flows()) return;
     const { epoch } = epochIn(copy, box);

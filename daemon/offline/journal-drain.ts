@@ -63,7 +63,7 @@ export class JournalDrain {
   }
 
   /** Notes that no voter answered a command. */
-  lost(): void {
+  noteLinkLost(): void {
     if (this.#linked) {
       this.#linked = false;
       for (const { resolve } of this.#waiting.splice(0)) resolve(false);
@@ -73,7 +73,7 @@ export class JournalDrain {
   }
 
   /** Waits until everything up to this entry is booked: true once it is, false where the connection is lost first or the time is over. */
-  reached(sequence: number, withinMs: number): Promise<boolean> {
+  waitUntilBooked(sequence: number, withinMs: number): Promise<boolean> {
     if (this.#drained >= sequence) return Promise.resolve(true);
     if (!this.#linked || this.#stop.signal.aborted) return Promise.resolve(false);
     return new Promise((resolve) => {
@@ -121,7 +121,7 @@ export class JournalDrain {
         again = askAgainMs.least;
       } catch (error) {
         if (isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")) {
-          this.lost();
+          this.noteLinkLost();
           pauseMs = again;
           again = Math.min(again * 2, askAgainMs.most);
         } else {

@@ -193,7 +193,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /** Begins a new file, so that all entries of the last one can be forgotten. */
-  turn(): Promise<void> {
+  rotate(): Promise<void> {
     return this.#exclusive(async () => {
       const last = this.#parts.at(-1);
       if (this.#quarantine || this.#broken || !last || last.length === 0) return;
@@ -206,7 +206,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /** A backup holds what is booked up to this number: whole files of such entries are forgotten, never what they come to. */
-  safe(upTo: number): Promise<void> {
+  discardUpTo(upTo: number): Promise<void> {
     return this.#exclusive(async () => {
       const old = this.#parts.filter(
         (_, i) => (this.#parts[i + 1]?.first ?? Number.POSITIVE_INFINITY) <= upTo + 1,

@@ -45,7 +45,7 @@ export class LocalCredit {
   }
 
   /** Record of an account as queries see it. `alone`: no voter can be asked now. */
-  shown(text: Text, own: LocalHoldings, alone: boolean): string {
+  viewAccount(text: Text, own: LocalHoldings, alone: boolean): string {
     const account = JSON.parse(text.value) as Account;
     const held = own.holdings.held(account.id);
     const available = this.available(account.id, own);
@@ -58,7 +58,7 @@ export class LocalCredit {
   }
 
   /** Reads for a decision without the others: an account may spend only what is here. */
-  deciding(read: ReadText, own: LocalHoldings): ReadText {
+  limitReads(read: ReadText, own: LocalHoldings): ReadText {
     return (key) => {
       const found = read(key);
       const id = accountOf(key);

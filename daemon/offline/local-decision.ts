@@ -89,7 +89,7 @@ const refused = (outcome: Refusal): LocalDecision => ({ outcome, facts: [] });
 const decided = (
   command: Command,
   { decide, localCredit, read, own, stamp }: DecisionContext,
-): ReturnType<Decide> => decide(command, localCredit.deciding(read, own), stamp);
+): ReturnType<Decide> => decide(command, localCredit.limitReads(read, own), stamp);
 
 const record = <T>(read: ReadText, key: string): T | undefined => {
   const found = read(key);

@@ -99,7 +99,7 @@ export class LocalExecutor {
       try {
         await this.#write(taken);
       } catch (error) {
-        this.#parts.overlay.drop();
+        this.#parts.overlay.dropDraft();
         for (const { reject } of taken) reject(error);
       }
     }
@@ -179,7 +179,7 @@ class Draft {
   #tell(fact: JournalFact): void {
     const told = { epoch: this.own.epoch, at: this.#parts.clock.now(), fact };
     const [entry] = chained(this.#last, [told]) as [JournalEntry];
-    if (!this.#parts.overlay.lay(entry))
+    if (!this.#parts.overlay.applyEntry(entry))
       throw new Error(`entry ${entry.sequence} does not follow on what the copy of the state has`);
     this.#last = { sequence: entry.sequence, hash: entry.hash };
     this.own.holdings.add(entry);

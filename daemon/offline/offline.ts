@@ -70,7 +70,7 @@ export class Offline {
       own,
       alone: () => this.cutOff,
       booked: () => this.#booked(),
-      allowed: (account) => this.#presence.changed(account),
+      allowed: (account) => this.#presence.onAllowanceChanged(account),
       reborn: () => this.#journalDrain.wake(true),
     });
     this.#journalDrain = new JournalDrain(
@@ -114,14 +114,14 @@ export class Offline {
     this.#shown = drained;
     const behind = read.filter(({ sequence }) => sequence > drained);
     for (const entry of behind) {
-      if (!this.#overlay.lay(entry))
+      if (!this.#overlay.applyEntry(entry))
         throw new Fault("data-damaged", `entry ${entry.sequence} of the journal follows on nothing`, {
           retry: "never",
         });
       this.#executor.beyond.add(entry.fact);
     }
     this.#since ??= behind[0]?.at;
-    this.replica.reset([...uncovered, ...this.#overlay.settle(this.replica.next())]);
+    this.replica.reset([...uncovered, ...this.#overlay.commitDraft(this.replica.next())]);
     this.#journalDrain.wake(true);
   }
 
@@ -169,7 +169,7 @@ export class Offline {
   async #routeReceipt(command: Command, shown?: string): Promise<ProposalAnswer> {
     const { journal } = this.#parts;
     const mustWait = !canBeDoneHere(command) && !journal.quarantine;
-    if (mustWait && !(await this.#journalDrain.reached(journal.last.sequence, patienceMs)))
+    if (mustWait && !(await this.#journalDrain.waitUntilBooked(journal.last.sequence, patienceMs)))
       return this.#says(refuse("box-cut-off"));
     return this.#route(command, shown);
   }
@@ -184,12 +184,12 @@ export class Offline {
     if (this.#flows) return this.#there(command, shown);
     const here = await this.#here(command);
     if (!isRefusal(here.outcome) || !this.#journalDrain.linked) return here;
-    const isBooked = await this.#journalDrain.reached(this.#parts.journal.last.sequence, patienceMs);
+    const isBooked = await this.#journalDrain.waitUntilBooked(this.#parts.journal.last.sequence, patienceMs);
     return isBooked && this.#flows ? this.#there(command, shown) : here;
   }
 
   /** Asks for an allowance in the background: the user is here and may print. */
-  presence(user: UserId): void {
+  notePresence(user: UserId): void {
     this.#presence.here(user);
   }
 
@@ -237,7 +237,7 @@ export class Offline {
     try {
       return await proposeWithRecall(this.#reserving, command, shown);
     } catch (error) {
-      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable")) this.#journalDrain.lost();
+      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable")) this.#journalDrain.noteLinkLost();
       if (isFault(error, "store-unavailable")) return this.#says(refuse("box-cut-off"));
       throw error;
     }
@@ -256,7 +256,7 @@ export class Offline {
     const { asked } = this.#parts;
     const payment = command.name === "top-up" ? command.id : undefined;
     const outcome = await this.#executor.act(command, doubt || (payment !== undefined && asked.has(payment)));
-    if (payment !== undefined && !isRefusal(outcome)) asked.answered(payment);
+    if (payment !== undefined && !isRefusal(outcome)) asked.markAnswered(payment);
     return { outcome, revision: this.replica.revision };
   }
 
@@ -264,18 +264,18 @@ export class Offline {
     const { asked } = this.#parts;
     const payment = command.name === "top-up" ? command.id : undefined;
     const before = payment !== undefined && asked.has(payment);
-    if (payment !== undefined) await asked.ask(payment);
+    if (payment !== undefined) await asked.markPending(payment);
     try {
       const answer = await (command.name === "reserve"
         ? reserveByOthers(this.#reserving, command)
         : this.#parts.online(command, shown));
-      if (payment !== undefined) asked.answered(payment);
+      if (payment !== undefined) asked.markAnswered(payment);
       return answer;
     } catch (error) {
       const doubt = isFault(error, "store-ambiguous");
       if (!doubt && !isFault(error, "store-unavailable")) throw error;
-      this.#journalDrain.lost();
-      if (payment !== undefined && !doubt && !before) asked.answered(payment);
+      this.#journalDrain.noteLinkLost();
+      if (payment !== undefined && !doubt && !before) asked.markAnswered(payment);
       return this.#here(command, doubt);
     }
   }
@@ -285,15 +285,15 @@ export class Offline {
     // Given back without a voter, the allowance would be lost for this outage.
     await online({ name: "drain", by: { kind: "box", name: box }, box, entries: [] });
     await this.#executor.giveBack(account);
-    const isBooked = await this.#journalDrain.reached(this.#parts.journal.last.sequence, patienceMs);
+    const isBooked = await this.#journalDrain.waitUntilBooked(this.#parts.journal.last.sequence, patienceMs);
     if (!isBooked) throw new Fault("store-unavailable", "nobody answers", { retry: "later" });
   }
 
   #wrote(entries: readonly JournalEntry[]): void {
     const revision = this.replica.next();
-    this.replica.wrote(revision, this.#overlay.settle(revision));
+    this.replica.publishJournalChanges(revision, this.#overlay.commitDraft(revision));
     this.#journalDrain.add(entries);
-    this.#presence.wrote();
+    this.#presence.onJournalWritten();
   }
 
   #booked(): void {
@@ -313,7 +313,7 @@ export class Offline {
       const uncovered = this.#overlay.clear();
       await this.#lay(drained, uncovered);
     }
-    await journal.safe(Math.min(safe, drained));
+    await journal.discardUpTo(Math.min(safe, drained));
     this.#turned();
   }
 
@@ -325,8 +325,8 @@ export class Offline {
     let lastAt: number | undefined;
     for await (const entries of journal.entries(sequence - 1)) lastAt = entries.at(-1)?.at;
     if (lastAt === undefined || lastAt >= before) return;
-    await journal.turn();
-    await journal.safe(sequence);
+    await journal.rotate();
+    await journal.discardUpTo(sequence);
   }
 
   #turned(): void {
@@ -340,7 +340,7 @@ export class Offline {
     if (this.#since === undefined) this.#executor.beyond = new OfflineOverdraft();
     if (before !== this.#since)
       log.warn(this.#since === undefined ? "this box is linked again" : "this box is cut off");
-    this.replica.turn();
+    this.replica.publishViewChange();
     for (const tell of this.#followers) tell();
   }
 }

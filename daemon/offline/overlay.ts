@@ -60,7 +60,7 @@ export class Overlay {
     const found = copy.get(key);
     const own = this.#sums.get(key);
     if (!own) return found;
-    const record = own.sum.over(found && JSON.parse(found.value), epochIn(copy, box).drained);
+    const record = own.sum.applyTo(found && JSON.parse(found.value), epochIn(copy, box).drained);
     return { value: JSON.stringify(record), revision: Math.max(found?.revision ?? 0, own.revision) };
   }
 
@@ -75,7 +75,7 @@ export class Overlay {
   }
 
   /** Books one more entry, for the decisions behind it. False: it does not follow on what the copy has of this journal. */
-  lay(entry: JournalEntry): boolean {
+  applyEntry(entry: JournalEntry): boolean {
     const { box, decide } = this.#here;
     const by = { kind: "box", name: box } as const;
     const stamp = { at: entry.at, box, order: 0, preview: true } as const;
@@ -89,7 +89,7 @@ export class Overlay {
   }
 
   /** Makes the draft durable: it is readable from now on as of `revision`, which is the answer. */
-  settle(revision: number): readonly KeyChange[] {
+  commitDraft(revision: number): readonly KeyChange[] {
     const settled = [...this.#draft].map(([key, value]) => ({ key, value }));
     for (const { sequence, keys, writes, before } of this.#drafted) {
       for (const [key, value] of writes) {
@@ -98,7 +98,7 @@ export class Overlay {
       }
       this.#layers.push({ sequence, keys });
     }
-    this.drop();
+    this.dropDraft();
     return settled;
   }
 
@@ -120,7 +120,7 @@ export class Overlay {
   }
 
   /** Drops a draft that never became durable. */
-  drop(): void {
+  dropDraft(): void {
     this.#draft = new Map();
     this.#drafted = [];
   }
@@ -150,7 +150,7 @@ export class Overlay {
     this.#laid.clear();
     this.#sums.clear();
     this.#layers = [];
-    this.drop();
+    this.dropDraft();
     return was;
   }
 }

@@ -41,14 +41,14 @@ export class PendingPayments {
   }
 
   /** Durable when it resolves. Throws where the disk does: then nothing may be asked. */
-  async ask(id: CommandId): Promise<void> {
+  async markPending(id: CommandId): Promise<void> {
     if (this.#open.has(id)) return;
     await this.#write(lineOf("+", id), true);
     this.#open.add(id);
   }
 
   /** Forgets a payment whose result is known. */
-  answered(id: CommandId): void {
+  markAnswered(id: CommandId): void {
     if (this.#open.delete(id)) this.#write(lineOf("-", id), false).catch(() => undefined);
   }
 

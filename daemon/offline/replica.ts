@@ -102,7 +102,7 @@ export class OwnReplica implements Copy {
     const { localCredit, copy, box, own, alone } = this.#parts;
     const granted = copy.get(keys.allowance(box, account))?.revision ?? 0;
     return {
-      value: localCredit.shown(found, own(), alone()),
+      value: localCredit.viewAccount(found, own(), alone()),
       revision: Math.max(found.revision, granted, this.#turned),
     };
   }
@@ -119,7 +119,7 @@ export class OwnReplica implements Copy {
   }
 
   /** Passes on what the journal just added, readable as of `revision`. */
-  wrote(revision: number, written: readonly KeyChange[]): void {
+  publishJournalChanges(revision: number, written: readonly KeyChange[]): void {
     this.#turned = revision; // what is held of an allowance is seen in its account, which did not change
     const changes = written.map(({ key, value }) => ({
       key,
@@ -136,7 +136,7 @@ export class OwnReplica implements Copy {
   }
 
   /** Accounts are seen another way from now on. */
-  turn(): void {
+  publishViewChange(): void {
     this.#turned = this.next();
     this.#tell({ revision: this.#turned, changes: [] });
   }

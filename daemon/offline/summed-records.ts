@@ -36,7 +36,7 @@ export class Sum {
   }
 
   /** The record with the additions of entries after `drained`; those before are in it. */
-  over(record: Numbers | undefined, drained: number): Numbers {
+  applyTo(record: Numbers | undefined, drained: number): Numbers {
     let done = 0;
     for (const { sequence, by } of this.#added) {
       if (sequence > drained) break;

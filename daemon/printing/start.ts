@@ -203,7 +203,7 @@ async function startPrinters(
 /** Starts the intake of documents, and the recording of the jobs that it accepts. */
 function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Printing, "intake" | "arrivals"> {
   const { box, clock, random, log, shutdown } = parts;
-  const arrivals: Arrivals = arrivalsOf(parts, services, (job) => intake.settled(job));
+  const arrivals: Arrivals = arrivalsOf(parts, services, (job) => intake.markRecorded(job));
   const intake = createIntake({
     spool: services.spool,
     clock,
@@ -379,8 +379,8 @@ const followBoth = (monitor: Followable, neighbours: Followable | undefined) => 
 async function pageCountsOf({ data, accounting, clock, log, shutdown }: PrintingParts): Promise<PageCounts> {
   const pages = await PageCounts.open(join(data, "page-counts.json"), {
     isBusy: (device) =>
-      accounting.ask({ name: "reservations" }).some(({ printer: name }) => {
-        const printer = accounting.ask({ name: "printer", printer: name });
+      accounting.query({ name: "reservations" }).some(({ printer: name }) => {
+        const printer = accounting.query({ name: "printer", printer: name });
         return printer !== undefined && deviceOf(printer) === device;
       }),
     clock,
@@ -410,13 +410,13 @@ function deliveryTo(
     },
   });
   const taking = (device: PrinterDevice) =>
-    takingPdf(device, conversion, accounting.ask({ name: "engines" }));
+    takingPdf(device, conversion, accounting.query({ name: "engines" }));
   const delivery = createDelivery({
     clock,
     log: log.child("delivery"),
     addressOf: (printer) => monitor.addressOf(printer),
     deviceFor: (name, uri) =>
-      inRounds(monitor.deviceFor(name, uri), () => accounting.ask({ name: "printer", printer: name })),
+      inRounds(monitor.deviceFor(name, uri), () => accounting.query({ name: "printer", printer: name })),
     heard: (printer, progress) => monitor.heard(printer, progress),
     record: {
       sending: (job, record) => spool.markSending(job, { ...record, at: clock.now() }),

@@ -63,9 +63,9 @@ export function startUpkeep(
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
     // Documents of the print room's orders wait as long as these are open.
     jobs: () =>
-      accounting.ask({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
+      accounting.query({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
     needed: (id) => {
-      const job = accounting.ask({ name: "job", id });
+      const job = accounting.query({ name: "job", id });
       const isOurs = job?.spoolBox === box || job?.copy === box;
       return (
         isOurs ||
@@ -75,16 +75,16 @@ export function startUpkeep(
         copies?.isTaking(id) === true
       );
     },
-    cancel: (job, reason) => accounting.propose({ name: "cancel-job", job, reason, by }),
-    warn: (job, leftMs) => accounting.propose({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),
+    cancel: (job, reason) => accounting.execute({ name: "cancel-job", job, reason, by }),
+    warn: (job, leftMs) => accounting.execute({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),
   });
   retention.start();
   const unfollow = accounting.follow((fact) => {
     if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
     // Released elsewhere, too, while this box was cut off: what is coming out here is not over with its job.
     const here = releases.running(fact.job.id)?.reservation.id;
-    if (here === undefined || accounting.ask({ name: "reservation", id: here }) === undefined) {
-      const isPrinted = accounting.ask({ name: "ended-job", id: fact.job.id })?.state === "completed";
+    if (here === undefined || accounting.query({ name: "reservation", id: here }) === undefined) {
+      const isPrinted = accounting.query({ name: "ended-job", id: fact.job.id })?.state === "completed";
       // Documents that came without an account are not printed again.
       const mayComeAgain = isPrinted && fact.job.sender.visit === undefined;
       void retention.ended(fact.job.id, mayComeAgain && fact.job.spoolBox === box);
@@ -93,9 +93,9 @@ export function startUpkeep(
   // Not waited for: a job watched for an hour at one printer must not keep the others' reservations open. Each is asked about once at a time.
   const recovering = every(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
   const trying = every(tryAgainEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
-  const asking = every(askPrintersEveryMs, "ask printers", () => monitor.round(), { clock, log });
-  void asking.soon();
-  const mending = every(askStoppedEveryMs, "ask stopped printers", () => monitor.stopped(), { clock, log });
+  const asking = every(askPrintersEveryMs, "ask printers", () => monitor.pollAll(), { clock, log });
+  void asking.runNow();
+  const mending = every(askStoppedEveryMs, "ask stopped printers", () => monitor.pollStopped(), { clock, log });
   shutdown.add("schedules", async () => {
     unfollow();
     monitor.close();

@@ -4,7 +4,7 @@ import type { Log } from "./log.ts";
 
 export interface ScheduledTask {
   /** Runs now, or joins the run under way. */
-  soon(): Promise<void>;
+  runNow(): Promise<void>;
   /** No further run begins; resolves when the one under way has ended. */
   stop(): Promise<void>;
 }
@@ -38,7 +38,7 @@ export function every(
   };
 
   return {
-    soon: run,
+    runNow: run,
     stop: async () => {
       stopped = true;
       cancel();

@@ -8,7 +8,7 @@ export interface Shutdown {
   /** Stops everything, once, however often it is called. Answers with the names that failed or ran out of time. */
   run(reason: string): Promise<readonly string[]>;
   /** Runs at SIGTERM or SIGINT, then exits: 0 when all stopped, 3 otherwise. A second signal exits at once. */
-  atSignals(): void;
+  handleSignals(): void;
   readonly begun: boolean;
 }
 
@@ -44,7 +44,7 @@ export function createShutdown({
   const shutdown: Shutdown = {
     add: (name, stop) => void steps.push({ name, stop }),
     run: (reason) => (ending ??= stopAll(reason)),
-    atSignals: () => {
+    handleSignals: () => {
       for (const signal of ["SIGTERM", "SIGINT"] as const) {
         process.on(signal, () => {
           if (ending) process.exit(3);

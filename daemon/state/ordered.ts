@@ -38,7 +38,7 @@ export class SortedIndex<T extends { readonly id: string }> {
   }
 
   /** Records after a place, near ones first; absent: all. To be iterated at once. */
-  *behind(place: SortPosition | undefined, down: boolean): Generator<T, void> {
+  *iterateAfter(place: SortPosition | undefined, down: boolean): Generator<T, void> {
     const end = this.#parts.length - 1;
     let { part, i } = place
       ? this.#find(place.at, place.id)

@@ -196,7 +196,7 @@ export class PeopleIndex {
   }
 
   /** Users who are leaving, or whose account has an end. */
-  ending(): readonly UserId[] {
+  expiringUsers(): readonly UserId[] {
     return [...this.#ending];
   }
 
@@ -220,7 +220,7 @@ export class PeopleIndex {
   }
 
   /** Closed users with this login, which may belong to another user today. */
-  left(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
+  closedWithLogin(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
     return [...this.#left].filter((person) => person.login === plain(login));
   }
 
@@ -251,7 +251,7 @@ export class PeopleIndex {
     const search = this.#searches;
     const ids: UserId[] = [];
     let last: Person | undefined;
-    for (const person of people.behind(after, down)) {
+    for (const person of people.iterateAfter(after, down)) {
       if (found ? person.foundBy !== search : person.closed) continue;
       if (ids.length < limit) last = person;
       ids.push(person.id);

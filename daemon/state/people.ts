@@ -26,7 +26,7 @@ export class People {
   }
 
   /** Reads the users in the quiet after a start, so that no request has to wait. */
-  async learn(breathe: () => Promise<void>, { aborted }: { readonly aborted: () => boolean }): Promise<void> {
+  async preload(breathe: () => Promise<void>, { aborted }: { readonly aborted: () => boolean }): Promise<void> {
     while (!aborted() && !this.#lessons.next().done) await breathe();
     for (const column of peopleColumns) {
       await breathe();

@@ -10,7 +10,7 @@ export function leaving(turn: Transition, state: SignedInState): State {
   const { coins, ...visit } = state.visit;
   const amount = money(Math.min(coins?.amount ?? 0, limitOf(visit) ?? 0));
   if (!visit.person.guest || amount <= 0) return turn.leave(state);
-  return { name: "change", visit, waiting: turn.ask({ name: "give-back", amount }), since: turn.now };
+  return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
 }
 
 /** Counts a payment by card like coins, for people without an account. */

@@ -40,7 +40,7 @@ export function coinMoved(turn: Transition, state: State, input: CoinInput): Sta
   const { coins, ...visit } = touched;
   const isComing = seen.name === "card-sale" && seen.waiting !== undefined;
   if (!coins?.returnable || isComing || busy.has(seen.name)) return { ...seen, visit: touched };
-  turn.ask({ name: "give-back", amount: coins.amount });
+  turn.request({ name: "give-back", amount: coins.amount });
   return { ...seen, visit };
 }
 

@@ -24,7 +24,7 @@ const searched = (turn: Transition, { person }: Visit, search: string, from: num
   total: 0,
   search,
   from,
-  id: turn.ask({ name: "activities", of: { user: person.id }, search, from }),
+  id: turn.request({ name: "activities", of: { user: person.id }, search, from }),
 });
 
 /** Each visit is asked once. */

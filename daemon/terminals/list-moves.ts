@@ -87,7 +87,7 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
       if (state.waiting.length > 0) return state;
       if (key === "back") return listed(state.visit);
       if (key !== "enter") return state;
-      const waiting = state.jobs.map((job) => turn.ask({ name: "delete", job, person: state.visit.person }));
+      const waiting = state.jobs.map((job) => turn.request({ name: "delete", job, person: state.visit.person }));
       return { ...state, waiting, since: turn.now };
     },
     deleted: (turn, state, { id }) => answered(turn, state, id),

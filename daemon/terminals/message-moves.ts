@@ -33,7 +33,7 @@ const withoutMessages = ({ messages: _, ...visit }: Visit): Visit => visit;
 
 /** Confirms a message without waiting for the box: one that it could not record returns. */
 const confirm = (turn: Transition, { visit }: StateNamed<"told">, message: Message): void =>
-  void turn.ask({ name: "confirm", message: message.id, person: visit.person });
+  void turn.request({ name: "confirm", message: message.id, person: visit.person });
 
 export const tellingMoves: TransitionTable<"told"> = {
   told: {

@@ -15,7 +15,7 @@ export function payingByCard(turn: Transition, visit: Visit, rows: readonly Row[
     visit,
     orders: rows.flatMap(orderOf),
     amount,
-    id: turn.ask({ name: "pay-by-card", user: visit.person.id, amount }),
+    id: turn.request({ name: "pay-by-card", user: visit.person.id, amount }),
     since: turn.now,
   };
 }

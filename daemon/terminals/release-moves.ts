@@ -146,7 +146,7 @@ const searched = (
   total: 0,
   search,
   from,
-  id: turn.ask({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
+  id: turn.request({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
 });
 
 function answerIn(

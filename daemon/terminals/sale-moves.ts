@@ -23,7 +23,7 @@ export const holdsMoney = (state: State): boolean => {
 export function givenUp(turn: Transition, sale: Sale, problem?: StateNamed<"change">["problem"]): State {
   const { coins, ...visit } = sale.visit;
   if (!coins || coins.amount <= 0) return turn.leave(sale);
-  const waiting = turn.ask({ name: "give-back", amount: coins.amount });
+  const waiting = turn.request({ name: "give-back", amount: coins.amount });
   return { name: "change", visit, waiting, since: turn.now, ...(problem ? { problem } : {}) };
 }
 
@@ -36,7 +36,7 @@ export const saleMoves: TransitionTable<"card-sale"> = {
       if (key !== "enter" || !isCovered(state)) return state;
       return {
         ...state,
-        waiting: turn.ask({ name: "sell-card", user: state.visit.person.id }),
+        waiting: turn.request({ name: "sell-card", user: state.visit.person.id }),
         since: turn.now,
       };
     },

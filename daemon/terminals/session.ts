@@ -116,7 +116,7 @@ function cardRead(turn: Transition, number: string): ReturnType<typeof step> {
   if (isSignedIn(state)) turn.leave(state);
   if (state.name === "countdown") turn.leave(state.under);
   turn.ahead = [];
-  const id = turn.ask({ name: "sign-in-by-card", number });
+  const id = turn.request({ name: "sign-in-by-card", number });
   return done(
     turn,
     { name: "checking", id, since: now },

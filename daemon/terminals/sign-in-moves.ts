@@ -24,7 +24,7 @@ const late: Problem = { fault: "timeout" };
 
 const typed = (turn: Transition, _state: State, { login, secret }: InputNamed<"login">): State => ({
   name: "checking",
-  id: turn.ask({ name: "sign-in-by-login", login, secret }),
+  id: turn.request({ name: "sign-in-by-login", login, secret }),
   since: turn.now,
   whole: true,
 });
@@ -43,7 +43,7 @@ export const signingInMoves: TransitionTable<
     identify: (turn, _state, { queue }) => ({ name: "identify", queue, until: turn.now + identifyMs }),
     "buy-card": (turn, _state, { price }) => ({
       name: "checking",
-      id: turn.ask({ name: "begin-sale" }),
+      id: turn.request({ name: "begin-sale" }),
       since: turn.now,
       price,
     }),
@@ -59,7 +59,7 @@ export const signingInMoves: TransitionTable<
     login: typed,
     key: (turn, { digits }, { key }) => {
       if (key === "enter")
-        return { name: "checking", id: turn.ask({ name: "sign-in-by-code", code: digits }), since: turn.now };
+        return { name: "checking", id: turn.request({ name: "sign-in-by-code", code: digits }), since: turn.now };
       const typed = key === "back" ? digits.slice(0, -1) : typedOn(digits, key);
       return typed === "" ? idle : { name: "code", digits: typed, touchedAt: turn.now };
     },
@@ -89,7 +89,7 @@ export const signingInMoves: TransitionTable<
       return {
         name: "checking-pin",
         person,
-        id: turn.ask({ name: "check-pin", user: person.id, pin: digits }),
+        id: turn.request({ name: "check-pin", user: person.id, pin: digits }),
         since: turn.now,
       };
     },

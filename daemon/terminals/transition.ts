@@ -54,7 +54,7 @@ export class Transition {
   }
 
   /** Asks the world something; the answer will carry the id. */
-  ask(asking: EffectRequest): number {
+  request(asking: EffectRequest): number {
     const id = this.#next++;
     this.effects.push({ ...asking, id } as Effect);
     return id;
@@ -94,20 +94,20 @@ export class Transition {
     if (state.visit.sealed) return state;
     return {
       ...state,
-      visit: { ...state.visit, listing: this.ask({ name: "list", user: state.visit.person.id }) },
+      visit: { ...state.visit, listing: this.request({ name: "list", user: state.visit.person.id }) },
     };
   }
 
   price(visit: Visit): Visit {
     const wanted = asks(visit, this.session.printers);
-    return { ...visit, pricing: this.ask({ name: "price", asks: wanted }) };
+    return { ...visit, pricing: this.request({ name: "price", asks: wanted }) };
   }
 
   /** The next order of the run, its effect sent; undefined when none is left. */
   advance(run: PrintRun): (PrintRun & { readonly current: CurrentOrder }) | undefined {
     const [order, ...left] = run.left;
     if (!order) return undefined;
-    return { ...run, left, current: { order, id: this.ask({ name: "release", order, person: run.person }) } };
+    return { ...run, left, current: { order, id: this.request({ name: "release", order, person: run.person }) } };
   }
 
   /** The printer is asked to stop, once; what was not begun stays waiting. */

@@ -7,7 +7,7 @@ import type { TransitionTable, Transition } from "./transition.ts";
 import { rowOf } from "./visit.ts";
 
 function tried(turn: Transition, { visit, job }: StateNamed<"secret">, secret: string): State {
-  const waiting = turn.ask({ name: "unlock", job, secret, person: visit.person });
+  const waiting = turn.request({ name: "unlock", job, secret, person: visit.person });
   return { name: "secret", visit, job, digits: "", waiting, since: turn.now };
 }
 

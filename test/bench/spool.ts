@@ -102,7 +102,7 @@ async function startIntake(directory: string): Promise<{ intake: Intake; stop: (
     random: systemRandom,
     box: "bench" as BoxId,
     log,
-    accepted: (job) => intake.settled(job.id),
+    accepted: (job) => intake.markRecorded(job.id),
   });
   return { intake, stop: () => spool.close() };
 }

@@ -52,7 +52,7 @@ async function keep({ accounting, books }: BooksFixture): Promise<void> {
 const receipts = async ({ store }: BooksFixture): Promise<number> =>
   (await store.range("/k/receipt/")).items.length;
 const balance = ({ accounting }: BooksFixture): number | undefined =>
-  accounting.ask({ name: "user-credit", user: ann })?.balance;
+  accounting.query({ name: "user-credit", user: ann })?.balance;
 
 const trimAt = (place: BooksFixture, at: number) =>
   trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
@@ -69,15 +69,15 @@ describe("a receipt", () => {
         writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level }) }],
       });
     await atLevel(1);
-    await place.accounting.propose(topUp("http.test.before"));
+    await place.accounting.execute(topUp("http.test.before"));
     await keep(place);
     await atLevel(2);
-    await place.accounting.propose(topUp("http.test.since"));
+    await place.accounting.execute(topUp("http.test.since"));
     await keep(place);
     const ids = [...place.books.rowsAfter(0)].flatMap(({ id, kind }) => (kind === "top-up" ? [id] : []));
     assert.equal(ids[0], "http.test.before/0");
     assert.match(ids[1] ?? "", /^http\.[\w-]{43}\.since\/0$/);
-    const named = await place.accounting.propose(topUp("http.test.cash-for-ann"));
+    const named = await place.accounting.execute(topUp("http.test.cash-for-ann"));
     await keep(place);
     assert.match(
       [...place.books.rowsAfter(0)].at(-1)?.id ?? "",
@@ -86,10 +86,10 @@ describe("a receipt", () => {
     );
     place.books.file.deleteWords([place.books.rows], ["reason", "by"]);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 3);
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.cash-for-ann")), named);
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.before")), { balance: 500 });
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.since")), { balance: 1_000 });
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.since", { amount: 600 })), {
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.cash-for-ann")), named);
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.before")), { balance: 500 });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.since")), { balance: 1_000 });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.since", { amount: 600 })), {
       refused: "command-conflict",
     });
     assert.equal(balance(place), 1_500);
@@ -98,8 +98,8 @@ describe("a receipt", () => {
 
   test("goes after a day; the same id is then answered from the books, and paid once", async () => {
     const place = await openPlace(join(root, "day"));
-    const first = await place.accounting.propose(topUp("http.test.a-key-of-ours"));
-    await place.accounting.propose({
+    const first = await place.accounting.execute(topUp("http.test.a-key-of-ours"));
+    await place.accounting.execute({
       ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
       name: "adjust",
     });
@@ -109,12 +109,12 @@ describe("a receipt", () => {
     assert.equal(await receipts(place), 0);
 
     assert.deepEqual(
-      await place.accounting.propose(topUp("http.test.a-key-of-ours")),
+      await place.accounting.execute(topUp("http.test.a-key-of-ours")),
       first,
       "the answer it had",
     );
     assert.deepEqual(
-      await place.accounting.propose({
+      await place.accounting.execute({
         ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
         name: "adjust",
       }),
@@ -125,11 +125,11 @@ describe("a receipt", () => {
     assert.equal(place.books.statement(userAccount(ann), { limit: 10 }).length, 2);
 
     for (const other of [{ amount: 600 }, { reason: "another" }])
-      assert.deepEqual(await place.accounting.propose(topUp("http.test.a-key-of-ours", other)), {
+      assert.deepEqual(await place.accounting.execute(topUp("http.test.a-key-of-ours", other)), {
         refused: "command-conflict",
       });
     assert.deepEqual(
-      await place.accounting.propose({ ...topUp("http.test.a-key-of-ours"), name: "adjust" }),
+      await place.accounting.execute({ ...topUp("http.test.a-key-of-ours"), name: "adjust" }),
       {
         refused: "command-conflict",
       },
@@ -140,16 +140,16 @@ describe("a receipt", () => {
 
   test("stays while its row is on the way to the books, whatever the clock says", async () => {
     const place = await openPlace(join(root, "behind"));
-    await place.accounting.propose(topUp("http.test.waiting"));
+    await place.accounting.execute(topUp("http.test.waiting"));
     assert.deepEqual(await trimAt(place, start + 1_000 * hour), { receipts: 0, locks: 0, sessions: 0 });
-    await place.accounting.propose(topUp("http.test.waiting"));
+    await place.accounting.execute(topUp("http.test.waiting"));
     assert.equal(balance(place), 500);
     await place.close();
   });
 
   test("trimmed early by a clock that runs ahead, or kept by one that runs behind, changes nothing", async () => {
     const place = await openPlace(join(root, "clock"));
-    await place.accounting.propose(topUp("http.test.stepping"));
+    await place.accounting.execute(topUp("http.test.stepping"));
     await keep(place);
     assert.equal((await trimAt(place, start - 23 * hour)).receipts, 0);
     assert.equal(
@@ -157,20 +157,20 @@ describe("a receipt", () => {
       1,
       "made by a clock that was set back since",
     );
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.stepping")), { balance: 500 });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.stepping")), { balance: 500 });
     assert.equal(balance(place), 500);
     await place.close();
   });
 
   test("an id that begins like another's is another act", async () => {
     const place = await openPlace(join(root, "prefix"));
-    await place.accounting.propose(topUp("http.test.key/0", { amount: 100 }));
+    await place.accounting.execute(topUp("http.test.key/0", { amount: 100 }));
     await keep(place);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1);
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.key", { amount: 200 })), {
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.key", { amount: 200 })), {
       balance: 300,
     });
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.key/0", { amount: 100 })), {
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.key/0", { amount: 100 })), {
       balance: 100,
     });
     await place.close();
@@ -180,13 +180,13 @@ describe("a receipt", () => {
 test("tries are forgotten two days after the last: a clock set forward by one and back again forgives nobody", async () => {
   const place = await openPlace(join(root, "tries"));
   const subject = "place.hall";
-  await place.accounting.propose({
+  await place.accounting.execute({
     name: "count-wrong-try",
     by,
     subjects: [{ subject, limit: triesPerReader }],
   });
   assert.equal((await trimAt(place, start + 25 * hour)).locks, 0);
-  assert.equal(place.accounting.ask({ name: "locked-until", subject }).length, 1);
+  assert.equal(place.accounting.query({ name: "locked-until", subject }).length, 1);
   assert.equal((await trimAt(place, start + 49 * hour)).locks, 1);
   assert.equal((await place.store.range("/q/lock/")).items.length, 0);
   await place.close();
@@ -229,7 +229,7 @@ async function letter({ accounting, topUp }: BooksFixture): Promise<{ job: JobId
       },
     },
   ] satisfies Command[]) {
-    const outcome = await accounting.propose(command as Command);
+    const outcome = await accounting.execute(command as Command);
     assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
   }
   return { job, printer };
@@ -248,14 +248,14 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
     box: "box" as BoxId,
   });
   await keep(place);
-  const made = await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request });
+  const made = await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request });
   assert.ok(!isRefusal(made));
   assert.ok(
     !place.store.projection.get(`/k/receipt/${request.id}`)?.value.includes("facts"),
     "only what the answer needs is kept",
   );
   const settle = (reservation: typeof made.id, impressions: number) =>
-    accounting.propose({
+    accounting.execute({
       name: "settle",
       by,
       reservation,
@@ -267,12 +267,12 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
       },
     });
   await settle(made.id, 0);
-  assert.equal(accounting.ask({ name: "job", id: request.job })?.state, "pending-held", "nothing came out");
+  assert.equal(accounting.query({ name: "job", id: request.job })?.state, "pending-held", "nothing came out");
   assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1, "the userCredit's alone");
   const spent = { refused: "job-not-possible", with: { reservation: made.id } };
   assert.deepEqual(await releases.releaseOnce(request), spent, "it is not released a second time");
 
-  const second = await accounting.propose({
+  const second = await accounting.execute({
     name: "reserve",
     settler: "box" as BoxId,
     ...request,
@@ -285,11 +285,11 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   assert.equal((await trimAt(place, start + 25 * hour)).receipts, 2);
   assert.equal(await receipts(place), 0);
   assert.deepEqual(await releases.releaseOnce(request), { refused: "job-not-found" });
-  assert.deepEqual(await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request }), {
+  assert.deepEqual(await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request }), {
     refused: "job-not-found",
   });
   assert.deepEqual(
-    [balance(place), accounting.ask({ name: "reservations" }), await receipts(place)],
+    [balance(place), accounting.query({ name: "reservations" }), await receipts(place)],
     [1_500, [], 0],
   );
   await place.close();

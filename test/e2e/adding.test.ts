@@ -28,7 +28,7 @@ test("the line for Linux, pasted as it stands, adds a printer whose jobs are pro
   timeout,
 }, async (t) => {
   const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("link", { name: "Imprimantes" }).click();
   await page.getByRole("button", { name: "Android" }).click();
   await page.getByRole("button", { name: "Obtenir l'adresse" }).click();
@@ -62,7 +62,7 @@ test("the scripts add her own printer to her computer and the plain one to a sha
   timeout,
 }, async (t) => {
   const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   const cups = await startCupsd();
   t.after(() => cups.close());
   const env = { ...process.env, CUPS_SERVER: new URL(cups.uri.replace("ipp", "http")).host };

@@ -31,7 +31,7 @@ test("jobs are given to another with a reason, moved and released together; what
   for (const title of ["Rapport", "Exposé", "Affiche"])
     await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
-  const { page, picture, accessible } = await consoleOn("/admin/jobs");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/jobs");
   await page.getByRole("link", { name: "Exposé" }).click();
   await page.getByRole("dialog").getByText("hall · 0,30 € · prête").waitFor();
   await page.getByRole("button", { name: "Donner à un autre utilisateur" }).click();
@@ -80,7 +80,7 @@ test("several people get credit and a department together, and both are undone; 
   timeout,
 }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/accounts");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByLabel("Choisir Karim Benali").check();
   await page.getByLabel("Choisir Amélie").check();
   const act = async (name: string): Promise<void> => {

@@ -14,7 +14,7 @@ test("the API is read in French, found by a word, opened, and an example copied"
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await open(page, "Boîtiers");
   await page.getByRole("link", { name: "Lire l'API" }).click();
   await page.getByRole("heading", { level: 1, name: "API" }).waitFor();

@@ -19,7 +19,7 @@ test("a backup saved from the console is whole, and restored by the command the 
   timeout,
 }, async (t) => {
   const { box } = await ownHall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Télécharger une sauvegarde" }).click();
@@ -58,7 +58,7 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
   const { box } = await hall(t);
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
   const typed = page.getByLabel("Dossier des sauvegardes");
   await typed.fill(join(folder, "nas"));
   await page.getByRole("button", { name: "Sauvegarder chaque nuit" }).click();
@@ -83,7 +83,7 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
 if (isSweep)
   test("on a phone, at night, in English", { skip, timeout }, async (t) => {
     const { box } = await hall(t);
-    const { page, picture, accessible } = await consoleAt(
+    const { page, picture, assertAccessible: accessible } = await consoleAt(
       t,
       box,
       { size: "phone", language: "en", scheme: "dark" },

@@ -20,7 +20,7 @@ test("a verification says how far it is, goes on without its page, and leaves it
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await consoleOn("/admin/ledger");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/ledger");
   const verdict = page.getByText("Comptes en ordre");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
   await verdict.waitFor();
@@ -87,7 +87,7 @@ test("the log's filter stands in the address, its minutes are the place's, and a
     new Date(at).toLocaleString("sv-SE", { timeZone: there }).replace(" ", "T").slice(0, 16);
   const from = minute(Date.now() - 60 * 60_000);
   const until = minute(Date.now() + 60 * 60_000);
-  const { page, picture, accessible } = await consoleOn("/admin/log");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/log");
   await page.getByLabel("Depuis").fill(from);
   await page.getByLabel("Jusqu'à").fill(until);
   await page.getByLabel("Mots").fill("ready");

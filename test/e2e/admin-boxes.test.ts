@@ -23,7 +23,7 @@ const row = (page: Page, name: string) =>
 
 async function see(window: Window, name: string): Promise<void> {
   await window.picture(name, true);
-  await window.accessible();
+  await window.assertAccessible();
 }
 
 /** A screen of a kind that `see` checks elsewhere in this file: axe looks at it in sweeps. */
@@ -73,7 +73,7 @@ async function expectFromList(window: Window): Promise<void> {
 /** The third box was removed, and is emptied in its own console. */
 async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
-  await boxes.sees(2, ({ sentence }) => sentence.includes("was removed from the cluster"), "it was removed");
+  await boxes.waitForView(2, ({ sentence }) => sentence.includes("was removed from the cluster"), "it was removed");
   await page.context().clearCookies();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(new URL(`/admin/boxes?open=${boxes.at(2).ready.box}`, boxes.at(2).ready.http).href);
@@ -82,7 +82,7 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
   await seeAlike(window, "boxes-forget");
   await press(page, "Vider ce boîtier");
-  await boxes.sees(2, ({ role }) => role === "alone", "it is new");
+  await boxes.waitForView(2, ({ role }) => role === "alone", "it is new");
 }
 
 /** One of two voters is lost; before that, the console's way of going on alone is refused. */
@@ -92,14 +92,14 @@ async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
     name: "box1",
   });
   assert.match(early.text, /cluster-answers/);
-  await boxes.cut(1);
+  await boxes.cutPower(1);
   await page.getByRole("button", { name: "Continuer sans eux" }).click(patient);
   const goOn = beside(page).getByRole("button", { name: "Continuer sans eux" });
   assert.ok(await goOn.isDisabled(), "its name is not typed");
   await page.getByLabel("Tapez box1 pour confirmer").fill("box1");
   await seeAlike(window, "boxes-recover");
   await goOn.click();
-  await boxes.sees(
+  await boxes.waitForView(
     0,
     ({ linked, boxes: all }) =>
       linked && all.filter(({ role, removed }) => role === "voter" && !removed).length === 1,

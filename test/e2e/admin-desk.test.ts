@@ -45,7 +45,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   const { box } = await shared();
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  const { page, menu, click, clicks, picture, accessible } = await desk();
+  const { page, menu, click, clicks, picture, assertAccessible: accessible } = await desk();
   await menu("Imprimantes");
   await click(page.getByRole("button", { name: words("admin.printers.add") }));
   const dialog = page.getByRole("dialog");
@@ -76,7 +76,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
 
 test("colour costs more from Monday on", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, menu, click, write, clicks, picture, accessible } = await desk();
+  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await desk();
   await menu("Imprimantes");
   await menu("Prix");
   await click(page.getByRole("link", { name: /^0,20\s€$/ }));
@@ -99,7 +99,7 @@ test("a class gets 2 € each", { skip, timeout }, async () => {
   for (const [login = "", name = "", department = ""] of lines.map((line) => line.split(";"))) {
     await box.client.call("POST /api/v1/users", { body: { login, name, department, limited: true } });
   }
-  const { page, menu, click, write, clicks, picture, accessible } = await desk();
+  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await desk();
   await menu("Personnes");
   await click(page.getByLabel(words("table.filter")));
   await page.keyboard.type("3e B");

@@ -34,7 +34,7 @@ test("credit is given by words: read whole before it is done, and taken back by 
 }, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
-  const { page, picture, accessible } = await consoleOn();
+  const { page, picture, assertAccessible: accessible } = await consoleOn();
   await page.getByPlaceholder("Chercher une personne").waitFor();
   await page.keyboard.press("Control+k");
   await page.getByRole("option", { name: /recharger amelie 5/ }).waitFor();
@@ -100,7 +100,7 @@ test("jobs are released and deleted by their number, and everything else is foun
     await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 2);
   const [report, talk] = (await heldJobs(box)).toSorted((a, b) => a.number - b.number);
-  const { page, picture, accessible } = await consoleOn();
+  const { page, picture, assertAccessible: accessible } = await consoleOn();
   await page.getByPlaceholder("Chercher une personne").waitFor();
 
   await type(page, `liberer ${report?.number} hall`);

@@ -13,7 +13,7 @@ test("a missing program is named with its package; what is not encrypted leads t
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues");
   // This machine has what the tests need: one that lacks it is another answer. That the box gives it is its own test's to show.
   const missing = {
     level: "advice",

@@ -20,7 +20,7 @@ test("a pasted list is shown before it counts, and one press undoes it; a droppe
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await consoleOn("/admin/accounts");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   const list = [
     "Identifiant\tNom\tPrénom\tClasse\tBadge",
@@ -60,7 +60,7 @@ test("one panel adds a person with card, code and credit, and goes on where a ca
   const { box } = await shared();
   await box.quoin("user", "add", "samir");
   await box.quoin("card", "add", "samir", "04C1D2");
-  const { page, picture, accessible } = await consoleOn("/admin/accounts");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Ajouter un utilisateur" }).click();
   await page.getByLabel("Identifiant").fill("nora");
   await page.getByLabel("Numéro de carte").fill("04C1D2");
@@ -100,7 +100,7 @@ test("the command line takes the same list, and can only look", async (t) => {
 
 test("prices come from a list of another product, and one press undoes them", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/prices");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/prices");
   await page.getByRole("button", { name: "Importer des prix" }).click();
   await page
     .getByLabel("Ou collez une liste")
@@ -128,7 +128,7 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
 }, async () => {
   const { box } = await shared();
   await box.quoin("user", "add", "malik");
-  const { page, picture, accessible } = await consoleOn("/admin/activities");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/activities");
   await page.getByRole("button", { name: "Importer des comptes partagés" }).click();
   const list = [
     "Compte\tSous-compte\tActif\tSolde\tLimité\tUtilisateurs",

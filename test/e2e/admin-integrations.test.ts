@@ -33,7 +33,7 @@ const checked = ["webhooks", "school-year"];
 
 /** Pictures of a page on a desk and on a phone, where axe finds nothing. */
 const picturesIn =
-  ({ page, picture, accessible }: Window) =>
+  ({ page, picture, assertAccessible: accessible }: Window) =>
   async (name: string): Promise<void> => {
     const wide = page.viewportSize() ?? { width: 1280, height: 739 };
     if (isSweep || checked.includes(name)) await accessible();

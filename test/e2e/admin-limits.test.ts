@@ -16,7 +16,7 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
   const quota = page
     .getByRole("region", { name: "Quota" })
     .or(page.locator("section", { hasText: "Fixer le quota" }));
@@ -66,7 +66,7 @@ test("a student reads what is left, says what the document is for, and prints it
   });
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await pricedJobs(box, 1);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   const card = page.getByRole("article", { name: "Exposé" });
   await card.getByText("Trois pages ?").waitFor();
   await picture("portal-asked");

@@ -44,7 +44,7 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
   await assert.rejects(box.client.call("POST /api/v1/update", { document: Buffer.from("none") }));
   await logged(/^<28>1 .*an update was refused/);
 
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/network");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/network");
   await page.getByRole("button", { name: /Essayer.*Serveur syslog/ }).click();
   await page.getByText(/Ligne d'essai envoyée/).scrollIntoViewIfNeeded();
   await logged(/test from the console/);

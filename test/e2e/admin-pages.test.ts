@@ -41,7 +41,7 @@ test("the list of people is searched by the box, sorted, kept in the address and
   await addPerson(box, { login: "zoe", name: "=Zoé;1", card: "04FFEE11" });
   for (let n = 0; n < 120; n++)
     await box.client.call("POST /api/v1/users", { body: { login: `eleve${n}`, name: `Élève ${n}` } });
-  const { page, picture, accessible } = await consoleOn("/admin/accounts");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Afficher la suite" }).waitFor();
   await picture("admin-accounts");
   await accessible();
@@ -74,7 +74,7 @@ test("somebody who does not run the service is told so, and shown the way to the
     params: { login: "amelie" },
     body: { password },
   });
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {});
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {});
   await page.goto(new URL("/admin/accounts", box.ready.http).href);
   await enter(page, "amelie");
   await page.getByText("Amélie, cette page est réservée aux administrateurs.").waitFor();
@@ -111,7 +111,7 @@ test("on a phone the heads are in a drawer, and each row is a card", { skip, tim
   const { box } = await shared();
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
   await priced(box);
-  const { page, picture, accessible } = await consoleOn("/admin", "phone");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin", "phone");
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.getByText("prête").waitFor();
   await picture("admin-phone-home");

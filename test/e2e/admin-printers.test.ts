@@ -54,7 +54,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await consoleOn();
+  const { page, picture, assertAccessible: accessible } = await consoleOn();
   const finding = page.getByText("hall : à remplacer bientôt");
   await finding.waitFor();
   assert.match(
@@ -107,7 +107,7 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   const { box, printer } = await hall(t);
   const moved = await startFakePrinter();
   t.after(() => moved.close());
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
   const button = page.getByRole("button", { name: "Imprimer une page de test" });
   await button.click();
   await page.getByText("Page de test imprimée sur hall.").waitFor();
@@ -173,7 +173,7 @@ test("of a printer that never says a word somebody says what it can, and its pag
   const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` } });
   const uri = `socket://127.0.0.1:${mute.port}`;
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "cave" }, body: { uri } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=cave");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=cave");
   const said = page.getByRole("group", { name: "Options inconnues" });
   await said.getByLabel("Formats acceptés").selectOption("PCL 5");
   await said.getByLabel("en couleur").uncheck();
@@ -211,7 +211,7 @@ test("a printer that is switched on while the search stays open is proposed with
 
 test("one click switches a queue, another takes it back", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/queues");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/queues");
   const mode = async () =>
     (await box.client.call("GET /api/v1/queues", {})).queues.map((queue) => queue.mode);
   assert.deepEqual(await mode(), ["pull"]);
@@ -269,7 +269,7 @@ test("other networks find the queues by lines for a name server, shown ready to 
   timeout,
 }, async (t) => {
   const { box } = await ownHall(t, { box: { args: ["--ipp", "0.0.0.0:0"] } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues");
   await page.getByRole("button", { name: "Autres réseaux" }).click();
   const lines = await page.getByLabel("Lignes pour le fichier de zone").inputValue();
   assert.match(lines, /^_universal\._sub\._ipp\._tcp IN PTR school\._ipp\._tcp$/m);

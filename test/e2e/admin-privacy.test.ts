@@ -17,7 +17,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   timeout,
 }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/privacy");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/privacy");
   await page.getByLabel("Titres des documents").fill("7");
   await picture("admin-privacy");
   await accessible();
@@ -62,7 +62,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
 
 test("credit from Gespage adds up before and after, and is given once", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/accounts", "phone");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts", "phone");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   await page
     .getByLabel("Ou collez une liste")
@@ -79,7 +79,7 @@ test("credit from Gespage adds up before and after, and is given once", { skip, 
 
 test("a person downloads their own data from the portal", { skip, timeout }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
   await unfold(page, "portal.data");
   await page.getByText("Les titres des documents sont supprimés après 30 jours.").waitFor();

@@ -29,7 +29,7 @@ test("a department's pages stand in the report after a print, and in no other pe
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await consoleOn("/admin/reports/departments");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/reports/departments");
   const line = page.getByRole("row", { name: /^Physique/ });
   await line.getByText("33,33 %").waitFor();
   await picture("admin-report");
@@ -57,7 +57,7 @@ test("a report goes to an address every month, and at once when asked", { skip, 
     "mail.sender": "print@school.example",
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
-  const { page, picture, accessible } = await consoleOn("/admin/reports/people");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/reports/people");
   await page.getByRole("combobox", { name: "À", exact: true }).fill("head@school.example");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Envoyer par e-mail" }).click();
@@ -74,7 +74,7 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await consoleOn("/admin/reports/comparison");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/reports/comparison");
   await page.getByRole("link", { name: "Physique" }).waitFor();
   await picture("report-comparison");
   if (isSweep) await accessible();

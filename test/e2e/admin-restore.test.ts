@@ -22,7 +22,7 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Télécharger une sauvegarde" }).click();
@@ -90,7 +90,7 @@ test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also 
   const early = join(folder, "early.backup");
   await box.quoin("backup", early);
   await writeFile(join(folder, "essay.pdf"), "%PDF-1.7");
-  const { page, picture, accessible } = await consoleAt(
+  const { page, picture, assertAccessible: accessible } = await consoleAt(
     t,
     box,
     { size: "phone", language: "en", scheme: "dark" },

@@ -18,7 +18,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   timeout,
 }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/settings");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/settings");
   await page.getByRole("button", { name: "Avancé" }).click();
   await page.getByText("À modifier dans quoin.yaml:4.").waitFor();
   await picture("admin-settings");
@@ -56,7 +56,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
 if (isSweep)
   test("on a phone, at night, in English", { skip, timeout }, async (t) => {
     const { box } = await hall(t);
-    const { page, picture, accessible } = await consoleAt(
+    const { page, picture, assertAccessible: accessible } = await consoleAt(
       t,
       box,
       { size: "phone", language: "en", scheme: "dark" },
@@ -86,7 +86,7 @@ test("each mail server has a test of its own: one that is off says so, and the n
     "mail.second.encryption": "none",
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
-  const { page, picture, accessible } = await consoleOn("/admin/settings?q=messagerie");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/settings?q=messagerie");
   const groupOf = (heading: string) =>
     page.locator("section").filter({ has: page.getByRole("heading", { name: heading, exact: true }) });
   const tryServer = async (heading: string): Promise<void> => {

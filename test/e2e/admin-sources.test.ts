@@ -36,7 +36,7 @@ test("a directory is connected, read and watched from its page", {
 }, async (t) => {
   const { box } = await hall(t);
   await using server = await startSlapd(school(80));
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await open(page, "Personnes", "Annuaires");
   await page.getByText("Aucun annuaire").waitFor();
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();

@@ -48,7 +48,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
   const asked = { params: { job: poster?.id ?? "" }, body: { printer: "hall" }, once: "refused-release" };
   await assert.rejects(box.client.call("POST /api/v1/jobs/{job}/release", asked));
 
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   const desk = counting();
   await desk.click(page.getByPlaceholder(/Chercher une personne/));
   await page.keyboard.insertText("pourquoi amelie");
@@ -100,7 +100,7 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   const { box } = await hall(t);
   await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
   await pricedJobs(box, 1);
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   const desk = counting();
   const remove = async (): Promise<void> => {
     await desk.click(page.getByRole("button", { name: "Supprimer Affiche" }));

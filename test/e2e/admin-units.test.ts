@@ -28,7 +28,7 @@ test("a group that stands on a person has its page: a title, members who come an
   await pricedJobs(box, 1);
   await release(box, "04A1B2");
   await printed(box);
-  const { page, picture, accessible } = await consoleOn("/admin/groups");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/groups");
   await page.getByRole("link", { name: "staff" }).click();
   await page.getByRole("link", { name: "Affiche du club" }).waitFor();
   await page.getByLabel("Nom affiché").fill("Personnel");
@@ -80,7 +80,7 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
     params: { name: "P-2026" },
     body: { title: "Projet 2026" },
   });
-  const { page, picture, accessible } = await consoleOn("/admin/accounts/amelie");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts/amelie");
   await page.getByLabel("Répertoire personnel").fill("\\\\10.0.0.3\\UserShares\\amelie");
   await page.getByLabel("Commentaire").fill("Déléguée");
   await page.getByRole("combobox", { name: "Logins associés" }).fill("a.martin");

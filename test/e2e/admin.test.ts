@@ -26,7 +26,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
     await printer.close();
     await removeDirectory(box.data);
   });
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.getByText("Aucun prix").waitFor();
   await picture("admin-home-empty");
@@ -117,7 +117,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   skip,
 }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleOn("/admin/accounts");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("link", { name: "Amélie" }).waitFor();
   await page.getByRole("button", { name: "Ajouter un utilisateur" }).click();
   await page.getByLabel("Identifiant").fill("karim");
@@ -193,7 +193,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
     await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret");
   await pricedJobs(box, 3);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/jobs");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/jobs");
   await page.getByRole("link", { name: "Affiche" }).waitFor();
   await page.getByLabel("Choisir Affiche").check();
   await picture("admin-jobs");

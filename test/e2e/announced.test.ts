@@ -19,7 +19,7 @@ test("a neighbour resolves quoin-XXXX.local and sees the console in its list, un
   skip,
   timeout: 120_000,
 }, async (t) => {
-  const { under, address, ask } = await startNeighbour(t);
+  const { under, address, runAvahi: ask } = await startNeighbour(t);
   const args = ["--http", "0.0.0.0:18081", "--https", "0.0.0.0:18444", "--ipps", "0.0.0.0:0"];
   const box = await startBoxProcess({ under, args });
   t.after(async () => {
@@ -62,7 +62,7 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
   skip,
   timeout: 120_000,
 }, async (t) => {
-  const { under, address, beside, ask } = await startNeighbour(t);
+  const { under, address, beside, runAvahi: ask } = await startNeighbour(t);
   const args = ["--http", "0.0.0.0:18081", "--https", "0.0.0.0:18444"];
   const boxes: BoxProcess[] = [];
   const start = async (options: BoxProcessOptions): Promise<BoxProcess> => {

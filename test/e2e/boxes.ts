@@ -27,12 +27,12 @@ export interface Boxes extends AsyncDisposable {
   readonly all: readonly BoxPlan[];
   at(i: number): BoxProcess;
   /** Starts it again after it was stopped or killed. */
-  again(i: number): Promise<BoxProcess>;
+  restart(i: number): Promise<BoxProcess>;
   /** Its etcd, too: what a power cut does. */
-  cut(i: number): Promise<void>;
+  cutPower(i: number): Promise<void>;
   view(i: number): Promise<ClusterView>;
   /** Waits until this box sees the others so. */
-  sees(i: number, holds: (view: ClusterView) => boolean, what: string): Promise<ClusterView>;
+  waitForView(i: number, holds: (view: ClusterView) => boolean, what: string): Promise<ClusterView>;
 }
 
 /** One that a test put to sleep does not hear that it is to end. */
@@ -118,18 +118,18 @@ ${settings[i - 1] ?? ""}
     all,
     at,
     view,
-    again: async (i) => {
+    restart: async (i) => {
       const placed = all[i] as BoxPlan;
       placed.box = await startBoxProcess(placed);
       return placed.box;
     },
-    cut: async (i) => {
+    cutPower: async (i) => {
       const { data, box } = all[i] as BoxPlan;
       const pid = Number(await readFile(join(data, "etcd/etcd.pid"), "utf8").catch(() => "0"));
       await box.kill();
       if (pid > 1) process.kill(pid, "SIGKILL");
     },
-    sees: async (i, holds, what) => {
+    waitForView: async (i, holds, what) => {
       let seen: ClusterView | undefined;
       const look = async () => holds((seen = await view(i))) && seen;
       try {
@@ -160,7 +160,7 @@ export async function cluster(boxes: Boxes, voters: number): Promise<void> {
       .catch((error: unknown) => Promise.reject(withLogs(error, boxes.all)));
   }
   for (let i = 0; i < boxes.all.length; i++)
-    await boxes.sees(
+    await boxes.waitForView(
       i,
       ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"),
       "all are there",

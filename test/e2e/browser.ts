@@ -47,7 +47,7 @@ export interface Window {
   /** A picture of the page as it stands, under this name, where somebody may look at it; `whole`: to its end, further than the window shows. */
   picture(name: string, whole?: boolean): Promise<void>;
   /** Fails where axe finds something that keeps a person out, or breaks one of these rules besides. */
-  accessible(...rules: readonly string[]): Promise<void>;
+  assertAccessible(...rules: readonly string[]): Promise<void>;
 }
 
 const axeFile = join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js");
@@ -121,7 +121,7 @@ export async function openWindow(
           fullPage: whole,
         });
     },
-    accessible: async (...rules) => {
+    assertAccessible: async (...rules) => {
       await page.waitForFunction(isAtRest);
       const options: RunOptions = {
         resultTypes: ["violations"],

@@ -55,7 +55,7 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
     });
   }
   const window = await cashier(t, box);
-  const { page, picture, accessible } = window;
+  const { page, picture, assertAccessible: accessible } = window;
   await page.getByRole("heading", { level: 1, name: "CDI" }).waitFor();
   const menu = await page.getByRole("navigation").first().locator("a").allTextContents();
   assert.deepEqual(

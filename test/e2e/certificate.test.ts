@@ -64,7 +64,7 @@ test("a certificate is brought: what is wrong is said, the right one is in force
     "-passout",
     "pass:sesame",
   );
-  const { page, picture, accessible } = await consoleAt(t, it, {}, "/admin/certificate");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, it, {}, "/admin/certificate");
   await page.getByText("Signé par ce boîtier").waitFor();
   await picture("certificate-own");
   await accessible();
@@ -100,7 +100,7 @@ test("a certificate is ordered: why it fails is said, then it arrives; a phone, 
 }, async (t) => {
   const { it, curl } = await box(t, host);
   const pebble = await startPebble(t, { httpPort: Number(new URL(it.ready.http).port) });
-  const { page, picture, accessible } = await consoleAt(
+  const { page, picture, assertAccessible: accessible } = await consoleAt(
     t,
     it,
     { language: "en", scheme: "dark", size: "phone" },

@@ -40,7 +40,7 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   });
   await printJob(ready.ipp, testDocument("Essay"), "amelie", "Rapport");
   await pricedJobs(box, 1);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
   await page.goto(await addressInCode(box));
   const button = (n: number) =>

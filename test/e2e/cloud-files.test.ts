@@ -22,7 +22,7 @@ test("a file of her Nextcloud is priced like any other, and no password of it is
   const { box } = await hall(t, {
     box: { config: `${hallConfig}\nclouds:\n  nextcloud: ${cloud.address}\n` },
   });
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("heading", { name: "Imprimer depuis Nextcloud" }).click();
   await page.getByRole("button", { name: "Se connecter" }).click();
   const [theirs] = await Promise.all([

@@ -28,7 +28,7 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   const { authority } = await burnt.quoin("backup", file);
   await burnt.quoin("topup", "amelie", "2.00", "--reason", "lost with the box");
   await until(async () => (await credit(survivor)) === 70_000, "the other knows");
-  await boxes.cut(0);
+  await boxes.cutPower(0);
   await until(
     async () => survivor.quoin("topup", "amelie", "1.00", "--reason", "cut off").then(() => true),
     "money comes in there",
@@ -40,7 +40,7 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   const restored = await quoin(["restore", file, "--data", place.data, "--json"]);
   assert.equal(restored.code, 0, restored.stdout + restored.stderr);
   assert.deepEqual([restored.json.authority, restored.json.awaited], [authority, ["box1", "box2"]]);
-  const anew = await boxes.again(2);
+  const anew = await boxes.restart(2);
   assert.equal(await credit(anew), 50_000, "as the backup has it");
   assert.equal((await anew.client.call("GET /api/v1/ledger/verification", {})).ok, true);
 

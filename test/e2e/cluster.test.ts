@@ -70,7 +70,7 @@ test("three boxes become one, know the same, keep the same books, and go on when
   const hasRoom = ({ storage }: ClusterBoxView): boolean =>
     storage !== undefined && storage.file > 0 && storage.file < storage.limit / 10;
   for (const i of [0, 1, 2])
-    await boxes.sees(i, (seen) => seen.boxes.every(hasRoom), "each store's file against its limit");
+    await boxes.waitForView(i, (seen) => seen.boxes.every(hasRoom), "each store's file against its limit");
   for (const i of [0, 1, 2])
     assert.equal((await boxes.at(i).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 
@@ -90,7 +90,7 @@ test("three boxes become one, know the same, keep the same books, and go on when
   const view = await boxes.view(0);
   const dead = boxes.all.findIndex(({ name }) => view.boxes.some((box) => box.name === name && box.executor));
   const [a, b] = [0, 1, 2].filter((i) => i !== dead) as [number, number];
-  await boxes.cut(dead);
+  await boxes.cutPower(dead);
   const from = systemClock.monotonic();
   await until(() => topUp(boxes, a, "while-one-is-dead").then(() => true), "money moves again");
   const tookMs = systemClock.monotonic() - from;
@@ -98,13 +98,13 @@ test("three boxes become one, know the same, keep the same books, and go on when
   // Asked again under its key, at another box, it is the same act.
   await topUp(boxes, b, "while-one-is-dead");
   await until(async () => (await credit(boxes, b)) === 80_000, "it counts once");
-  await boxes.sees(
+  await boxes.waitForView(
     a,
     ({ boxes: all }) => all.filter(({ state }) => state === "silent").length === 1,
     "one is silent",
   );
 
-  await boxes.again(dead);
+  await boxes.restart(dead);
   await until(async () => (await credit(boxes, dead)) === 80_000, "who comes back knows");
   const rows = (await sameBooks(boxes)).split("\n").filter((line) => line.includes('"kind":"top-up"'));
   assert.equal(rows.length, 4);
@@ -137,8 +137,8 @@ async function takesNoWordForMoney(boxes: Boxes): Promise<void> {
 /** Checks that an observer answers for the whole history when all others are gone. */
 async function keepsTheBooks(boxes: Boxes): Promise<void> {
   const whole = await sameBooks(boxes, [0, 1]);
-  await boxes.cut(0);
-  await boxes.sees(1, ({ linked }) => !linked, "it is cut off");
+  await boxes.cutPower(0);
+  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   assert.equal(await books(boxes, 1), whole);
   const { client } = boxes.at(1);
   assert.deepEqual(await client.call("GET /api/v1/ledger/verification", {}), {
@@ -157,7 +157,7 @@ async function keepsTheBooks(boxes: Boxes): Promise<void> {
 
 /** Checks that every page says by itself that the box is cut off. */
 async function saysItIsCutOff(faces: Awaited<ReturnType<typeof openFaces>>): Promise<void> {
-  for (const [face, { page, picture, accessible }] of faces) {
+  for (const [face, { page, picture, assertAccessible: accessible }] of faces) {
     await page
       .getByText(/isolé|coupé/)
       .first()

@@ -46,7 +46,7 @@ test("coins are shown at the screen, given back there, and counted at the consol
   const console = await consoleAt(t, box, {}, "/admin/cash-desk");
   await console.page.getByText(/Monnayeur, hall/).waitFor();
   await console.picture("coin-acceptors", true);
-  await console.accessible();
+  await console.assertAccessible();
   await console.page.getByRole("button", { name: words("coins.count") }).click();
   await console.page.getByLabel(words("coins.counted")).fill("0,55");
   await console.page.getByRole("button", { name: words("coins.count.act") }).click();

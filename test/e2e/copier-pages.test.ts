@@ -20,7 +20,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/copiers");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/copiers");
   await page.getByText(words("admin.copiers.none")).waitFor();
   await page
     .getByRole("button", { name: words("admin.copiers.add") })
@@ -142,7 +142,7 @@ test("the console shows what a machine counts and what is unknown, and why its t
     "--profile",
     "sharp",
   );
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/copiers?open=cdi");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/copiers?open=cdi");
   await page.getByText(words("admin.copier.counters.unknown.sizes")).waitFor();
   await page.getByText(words("admin.copier.counters.expected")).waitFor({ state: "hidden" });
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();

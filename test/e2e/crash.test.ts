@@ -131,19 +131,19 @@ interface Result {
 
 async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Promise<Result> {
   await printer.tell("restart");
-  const before = await printer.seen();
+  const before = await printer.fetchReport();
   const box = await signedIn(prepared);
   const killed = await killAt(box, prepared, point);
   const life = await startBoxProcess({ data: box.data });
   try {
     const ended = await settled(life);
-    const sides = fair(ended, before, await printer.seen());
+    const sides = fair(ended, before, await printer.fetchReport());
     if (ended.held) await printAfterAll(life, printer, before, ended);
     assert.deepEqual(
       await life.client.call("GET /api/v1/ledger/verification", {}).then(({ ok }) => ok),
       true,
     );
-    const { paper, jobs } = await printer.seen();
+    const { paper, jobs } = await printer.fetchReport();
     assert.ok(
       jobs.every(({ state }) => /completed|canceled|aborted/.test(state)),
       "nothing is left in the printer",
@@ -173,7 +173,7 @@ async function printAfterAll(
   before: PrinterReport,
   held: FinalState,
 ): Promise<void> {
-  const now = await printer.seen();
+  const now = await printer.fetchReport();
   await box.client.call("POST /api/v1/terminals/{terminal}/card", {
     params: { terminal: "hall" as never },
     body: { number: "C0FFEE" },
@@ -184,8 +184,8 @@ async function printAfterAll(
     return ended.held ? undefined : ended;
   });
   assert.equal(ended.rows.filter(({ kind }) => kind === "charge").length, 1);
-  assert.equal(fair({ ...ended, rows: ended.rows.slice(held.rows.length) }, now, await printer.seen()), 3);
-  assert.equal((await printer.seen()).paper.length - before.paper.length, 3);
+  assert.equal(fair({ ...ended, rows: ended.rows.slice(held.rows.length) }, now, await printer.fetchReport()), 3);
+  assert.equal((await printer.fetchReport()).paper.length - before.paper.length, 3);
 }
 
 async function everyPoint(

@@ -24,7 +24,7 @@ test("an administrator sees a debt beside a grant, finds it listed after the per
   const grant = { amount: 50_000, until: "2099-08-31", reason: "Rentrée" };
   await box.client.call("POST /api/v1/users/{login}/grants", { params, body: grant, once: "the-new-term" });
 
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
   await page.getByText(/Reste dû\s:\s1,50\s€, à déduire/).scrollIntoViewIfNeeded();
   await picture("debt-of-person");
   await box.client.call("DELETE /api/v1/users/{login}", { params, query: {} });

@@ -166,7 +166,7 @@ test("the screen beside the printer and the portal show them under the owner's n
   await kiosk.card("0D11E0");
   await kiosk.shows("2 documents à imprimer", "delegation");
   await kiosk.page.getByText(/Amélie.* · Contrat/).waitFor();
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {
     size: { width: 390, height: 844 },
   });
   await page.goto(box.ready.http);

@@ -184,7 +184,7 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   timeout,
 }, async (t) => {
   const it = await school();
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "desk" });
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), { size: "desk" });
   await page.goto(linkOf(it, "kiosk"));
   const strip = page.getByRole("region", { name: "Simulation" });
   await strip.getByRole("button", { name: "profs : Bourrage", pressed: true }).waitFor();

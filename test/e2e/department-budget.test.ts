@@ -23,7 +23,7 @@ interface Line {
 }
 
 const budget = async (site: Site, i: number): Promise<Line> => {
-  const { lines } = (await site.surely(i, "GET", "quotas/department/physics")) as {
+  const { lines } = (await site.sendWithRetries(i, "GET", "quotas/department/physics")) as {
     readonly lines: readonly Line[];
   };
   return lines[0] as Line;
@@ -33,22 +33,22 @@ const budget = async (site: Site, i: number): Promise<Line> => {
 async function blockCard(site: Site, login: string): Promise<number> {
   const path = `users/${login}/cards`;
   const isKnown = async (): Promise<boolean> =>
-    ((await site.surely(2, "GET", path)) as { readonly cards: readonly unknown[] }).cards.length > 0;
-  await site.surely(0, "POST", path, { number: "C0FFEE" });
+    ((await site.sendWithRetries(2, "GET", path)) as { readonly cards: readonly unknown[] }).cards.length > 0;
+  await site.sendWithRetries(0, "POST", path, { number: "C0FFEE" });
   await until(isKnown, "the third box knows the card");
-  await site.surely(0, "POST", `${path}/remove`, { number: "C0FFEE" });
+  await site.sendWithRetries(0, "POST", `${path}/remove`, { number: "C0FFEE" });
   const blockedAt = systemClock.monotonic();
   await until(async () => !(await isKnown()), "the third box refuses the card");
   return Math.round(systemClock.monotonic() - blockedAt);
 }
 
 async function furnish(site: Site): Promise<void> {
-  await site.surely(0, "PUT", "prices/default", { mono: 500, color: 2_000 });
-  await site.surely(0, "PUT", "printers/hall", { uri: site.printer.uri });
-  await site.surely(0, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
-  await site.surely(0, "PUT", "quotas/department/physics", { pages, span: "year" });
+  await site.sendWithRetries(0, "PUT", "prices/default", { mono: 500, color: 2_000 });
+  await site.sendWithRetries(0, "PUT", "printers/hall", { uri: site.printer.uri });
+  await site.sendWithRetries(0, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
+  await site.sendWithRetries(0, "PUT", "quotas/department/physics", { pages, span: "year" });
   for (const login of people)
-    await site.surely(0, "POST", "users", { login, name: login, limited: false, department: "physics" });
+    await site.sendWithRetries(0, "POST", "users", { login, name: login, limited: false, department: "physics" });
 }
 
 interface WaitingJob {
@@ -59,7 +59,7 @@ interface WaitingJob {
 
 /** Jobs that wait at a box, whose documents it has. */
 async function waitingAt(site: Site, i: number): Promise<readonly WaitingJob[]> {
-  const { body } = await site.ask(i, "GET", "jobs?held=true&limit=500");
+  const { body } = await site.sendRequest(i, "GET", "jobs?held=true&limit=500");
   return ((body?.["jobs"] ?? []) as readonly WaitingJob[]).filter(({ title }) => title.endsWith(`at ${i}`));
 }
 
@@ -88,7 +88,7 @@ async function printAll(site: Site, round: string): Promise<void> {
   const asked = [...site.stations.keys()].map(async (i) => {
     const jobs = await waitingAt(site, i);
     const release = ({ id }: WaitingJob) =>
-      site.ask(i, "POST", `jobs/${id}/release`, {
+      site.sendRequest(i, "POST", `jobs/${id}/release`, {
         once: `${round} ${id}`.replaceAll(/\W/g, "-"),
         body: { printer: "hall" },
       });
@@ -102,12 +102,12 @@ test(`a department's pages are counted at every box, and ${people.length} people
   timeout: 400_000,
 }, async (t) => {
   await using site = await Site.start({ boxes: 3, links: proxyLinks() });
-  await site.gather(3);
+  await site.formCluster(3);
   await furnish(site);
   await send(site);
 
   const [first] = await waitingAt(site, 0);
-  await site.surely(0, "POST", `jobs/${first?.id}/release`, { printer: "hall" }, "the-first-page");
+  await site.sendWithRetries(0, "POST", `jobs/${first?.id}/release`, { printer: "hall" }, "the-first-page");
   await until(async () => site.printer.paper.length === 1, "the page comes out");
   const printedAt = systemClock.monotonic();
   for (const i of [1, 2]) {
@@ -144,7 +144,7 @@ test(`a department's pages are counted at every box, and ${people.length} people
   assert.ok(apart <= pages, `${apart} pages`);
 
   await site.links.heal();
-  await site.whole();
+  await site.waitUntilConnected();
   let round = 0;
   await until(async () => {
     await printAll(site, `again ${round++}`);

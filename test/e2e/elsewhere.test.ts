@@ -121,14 +121,14 @@ test("of two cards at two boxes one prints; of a box that is away only what has 
     await printJob(boxes.at(0).ready.ipp, testDocument("Kept twice"));
     await until(async () => (await heldJobs(boxes.at(1)))[0]?.copyOn === "box3", "another box has a copy");
     await pricedJobs(boxes.at(1), 1);
-    await boxes.cut(0);
+    await boxes.cutPower(0);
     await insist(boxes.at(1));
     await until(
       async () => (await person(boxes.at(1))).balance === 41_000,
       "it is printed from the copy, and charged",
     );
     assert.equal(printer.jobs.length, 3, "it came out once");
-    await boxes.again(0);
+    await boxes.restart(0);
     await forgotten(boxes);
     assert.equal((await person(boxes.at(0))).balance, 41_000);
   } finally {

@@ -70,7 +70,7 @@ const linked = async (page: Page, below: string): Promise<string[]> =>
   );
 
 async function looksGood(
-  { page, accessible, picture }: Window,
+  { page, assertAccessible: accessible, picture }: Window,
   language: "fr" | "en",
   name: string,
 ): Promise<void> {

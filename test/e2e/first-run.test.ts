@@ -39,7 +39,7 @@ const shownWhole = "1-code-wrong";
 const checked = ["4-printer", "8-ready"];
 
 /** The page as it stands, in French and English, on a desk and a phone; axe once. */
-async function show({ page, picture, accessible }: Window, name: string): Promise<void> {
+async function show({ page, picture, assertAccessible: accessible }: Window, name: string): Promise<void> {
   if (!(isSweep || takesPictures || name === shownWhole))
     return checked.includes(name) ? accessible() : undefined;
   for (const language of ["en", "fr"] as const) {

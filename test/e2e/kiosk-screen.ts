@@ -18,7 +18,7 @@ export interface Screen {
   resize(size: ScreenLook["size"]): Promise<void>;
   picture(name: string): Promise<void>;
   /** Waits for a part of the page. A failure tells what the terminal and the page show instead. */
-  sees(part: Locator): Promise<void>;
+  waitForElement(part: Locator): Promise<void>;
   press(name: string | RegExp): Promise<void>;
   card(number?: string): Promise<unknown>;
 }
@@ -36,7 +36,7 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
   const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
     params: { terminal: "hall" as never },
   });
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), look);
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), look);
   // The demonstration's strip is looked at by its own test.
   await page.addInitScript(
     "localStorage.getItem('quoin-simulation') ?? localStorage.setItem('quoin-simulation', 'no')",
@@ -63,7 +63,7 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
   };
   return {
     page,
-    sees: (part) => part.waitFor().catch(missing(String(part))),
+    waitForElement: (part) => part.waitFor().catch(missing(String(part))),
     shows,
     showsAgain: isSweep ? shows : isLegible,
     resize: async (size) => {

@@ -270,7 +270,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     [large, "1280"],
   ] as const;
   for (const [size, name] of isSweep ? all : all.slice(0, 1)) {
-    const { page, sees, shows, showsAgain, press, card } = await screenAt(t, box, {
+    const { page, waitForElement: sees, shows, showsAgain, press, card } = await screenAt(t, box, {
       size,
       scheme: size === small ? "light" : "dark",
     });
@@ -320,7 +320,7 @@ test("a screen without a token says what to do; one whose box goes away says so,
   await stranger.page.goto(`${box.ready.http}/kiosk#not-a-token-of-this-box`);
   await stranger.page.getByRole("heading", { name: "Cet écran n'est lié à aucune imprimante" }).waitFor();
   await stranger.picture("kiosk-unbound-800");
-  await stranger.accessible();
+  await stranger.assertAccessible();
   const { page, picture } = await screenAt(t, box, { size: middle });
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await page.reload();

@@ -25,7 +25,7 @@ test("a group of printers is named in a printer's record, and ticked in the matr
 }, async (t) => {
   const { box } = await hall(t);
   await right(box, "élèves", { ticks: { "print-color": true } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
   await page.getByRole("tab", { name: "Droits" }).click();
   const groups = page.getByLabel("Groupes d'imprimantes").first();
   await groups.fill("Premier étage");
@@ -80,7 +80,7 @@ test("groups of a directory and those of the place are rows of the matrix, and w
     body: { title: "Invités" },
   });
   await right(box, "*", { ticks: { "print-color": false } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/rights");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/rights");
   await page.getByRole("button", { name: "Invités · Impression couleur : Interdit" }).waitFor();
   await page.getByRole("button", { name: "GG-Color · Impression couleur : Interdit" }).click();
   await page.getByRole("button", { name: "GG-Color · Impression couleur : Autorisé" }).waitFor();
@@ -101,7 +101,7 @@ test("where colour is refused, the same document is offered in black", { skip, t
   await change(box, { groups: ["élèves"] });
   await right(box, "élèves", { ticks: { print: true, "print-color": false } });
   await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   const card = page.getByRole("article", { name: "Affiche" });
   await card.getByText(/pas ce droit.*Impression couleur/).waitFor();
   await picture("portal-in-black");

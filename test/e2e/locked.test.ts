@@ -18,7 +18,7 @@ test("typed on the owner's page, then at the screen beside the printer: counted,
   const { box, printer } = await ownHall(t);
   const document = await readFile((await fixture("user-aes256.pdf")).path);
   await printJob(box.ready.ipp, document, "amelie", "Contrat");
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   const field = page.getByLabel("Mot de passe du document");
   await field.fill("sesame");
   await page.getByRole("button", { name: "Ouvrir" }).click();

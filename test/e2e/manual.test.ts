@@ -50,7 +50,7 @@ test("a page leads to its place in the manual, in its language; search and the o
   timeout,
 }, async (t) => {
   const { box } = await shared();
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t));
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t));
   await page.goto(box.ready.http);
   const [tab] = await Promise.all([
     page.context().waitForEvent("page"),
@@ -89,7 +89,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1))
     timeout,
   }, async (t) => {
     const { box } = await shared();
-    const { page, picture, accessible } = await openWindow(t, await openBrowser(t), look);
+    const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), look);
     for (const chapter of ["", "at-the-printer", "network", "commands", "glossary"]) {
       await page.goto(`${box.ready.http}/help/${look.language}/${chapter}`);
       await page.getByRole("heading", { level: 1 }).waitFor();

@@ -55,7 +55,7 @@ const verifies = (boxes: Boxes, i: number): Promise<unknown> =>
   until(async () => (await ask(boxes, i, "ledger", "verify")).code === 0, `the books of box ${i + 1} add up`);
 
 const becomes = (boxes: Boxes, i: number, role: string, voters: number): Promise<unknown> =>
-  boxes.sees(
+  boxes.waitForView(
     i,
     (view) =>
       view.role === role && view.linked && view.boxes.filter((box) => box.role === "voter").length === voters,
@@ -71,7 +71,7 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await cluster(boxes, 2);
 
   // With one of two voters lost nothing is decided, and users pay in at both boxes that are left.
-  await boxes.cut(1);
+  await boxes.cutPower(1);
   await pay(boxes, 0);
   await pay(boxes, 2);
   const told = await done(boxes, 0, "cluster", "recover");
@@ -93,7 +93,7 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await verifies(boxes, 0);
 
   // The box returns with an etcd of the life before, and observes. Then it votes again, and alone.
-  await boxes.again(1);
+  await boxes.restart(1);
   await becomes(boxes, 1, "observer", 1);
   await done(boxes, 0, "cluster", "promote", "box2");
   const voters = (await boxes.view(0)).boxes.filter(({ role }) => role === "voter");
@@ -109,8 +109,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   // One leaves, and is new; another dies with a euro set aside there, which is freed.
   assert.match(await done(boxes, 0, "cluster", "leave"), /To confirm:/);
   assert.match(await done(boxes, 0, "cluster", "leave", "box1"), /starts as new/);
-  await boxes.cut(2);
-  await boxes.sees(
+  await boxes.cutPower(2);
+  await boxes.waitForView(
     1,
     ({ boxes: all }) => all.some(({ name, state }) => name === "box3" && state === "silent"),
     "box3 is silent",
@@ -131,8 +131,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
     assert.match((await ask(boxes, 0, "cluster", "join", line)).text, /This token is incomplete/);
   await done(boxes, 0, "cluster", "join", token);
   await has(boxes, 0, 80_000);
-  await boxes.again(2);
-  const { boxes: all } = await boxes.sees(
+  await boxes.restart(2);
+  const { boxes: all } = await boxes.waitForView(
     2,
     ({ sentence }) => sentence.includes("was removed from the cluster"),
     "it was removed",

@@ -35,7 +35,7 @@ test("an older copy of a box is found there and at the others, spends nothing, a
     await printJob(boxes.at(1).ready.ipp, testDocument(title), "amelie", title);
   const [first, second] = await pricedJobs(boxes.at(1), 2);
   assert.ok(first && second);
-  await boxes.sees(
+  await boxes.waitForView(
     1,
     ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0),
     "something is set aside there",
@@ -46,19 +46,19 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   t.after(() => removeDirectory(aside));
   await boxes.at(1).stop();
   await cp(data, join(aside, "copy"), { recursive: true });
-  await boxes.again(1);
-  await boxes.sees(1, ({ linked }) => linked, "it is linked");
-  await boxes.cut(0);
-  await boxes.sees(1, ({ linked }) => !linked, "it is cut off");
+  await boxes.restart(1);
+  await boxes.waitForView(1, ({ linked }) => linked, "it is linked");
+  await boxes.cutPower(0);
+  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   await release(boxes.at(1), first.id, "while-cut-off");
   await until(async () => printer.paper.length === 3, "it prints alone");
-  await boxes.again(0);
+  await boxes.restart(0);
   await until(async () => (await person(boxes.at(0))).balance === 47_000, "what it did alone is booked");
 
   await boxes.at(1).stop();
   await rename(data, join(aside, "newer"));
   await cp(join(aside, "copy"), data, { recursive: true });
-  await boxes.again(1);
+  await boxes.restart(1);
   for (const i of [0, 1])
     await until(async () => (await halted(boxes.at(i))).join() === "box2", `box ${i + 1} has found it`);
   assert.match((await boxes.view(1)).sentence, /^box2 has stopped printing: its data is an old copy/);

@@ -27,13 +27,13 @@ test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed 
   await offer.getByLabel(say("fr", "admin.name"), { exact: true }).fill("Spirale");
   await offer.getByLabel(say("fr", "orders.bindings.price")).fill("1,20");
   await desk.picture("print-room-offer");
-  await desk.accessible();
+  await desk.assertAccessible();
   await offer.getByRole("button", { name: say("fr", "page.save") }).click();
   await offer.waitFor({ state: "detached" });
 
   await printJob(box.ready.ipp, testDocument("Livret"), "amelie", "Livret");
   await priced(box);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "portal.change") }).click();
   await page.getByRole("button", { name: say("fr", "order.to-print-room") }).click();
   const wish = page.locator("form").filter({ hasText: say("fr", "order.place") });
@@ -50,7 +50,7 @@ test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed 
   // Twice 0.30 and twice 1.20.
   await order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }).waitFor();
   await desk.picture("order-quote");
-  await desk.accessible();
+  await desk.assertAccessible();
   await order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }).click();
   await page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }).waitFor();
   await picture("order-quoted");

@@ -49,7 +49,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   const { box, printer } = await hall(t);
   const stripe = await stripeOf(t);
   await openContract(box, stripe);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   const { balance: before } = await person(box);
   await tab(page, "portal.account").click();
   await page.getByRole("button", { name: adding("10,00 €") }).waitFor();
@@ -84,7 +84,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   const form = desk.page.getByRole("dialog");
   await form.getByLabel(say("fr", "admin.credit.reason")).fill("vu au guichet");
   await desk.picture("refund-decision");
-  await desk.accessible();
+  await desk.assertAccessible();
   await form.getByRole("button", { name: /Rembourser/ }).click();
   await desk.page.getByText(/remboursés/).waitFor();
   await page
@@ -101,7 +101,7 @@ test("the console: a contract is added, tested and opened; its payments are list
 }, async (t) => {
   const { box } = await hall(t);
   const stripe = await stripeOf(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/payments/contracts");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/payments/contracts");
   await page.getByText(say("fr", "contracts.none")).waitFor();
   await picture("contracts-none");
   await page.getByRole("button", { name: say("fr", "contracts.add") }).click();
@@ -171,7 +171,7 @@ test("three boxes: a notification five times, two at once at two of them, one af
   assert.deepEqual(await Promise.all([deliver(at(1), event), deliver(at(2), event)]), [200, 200]);
   for (const i of [0, 1]) assert.equal(await deliver(at(i), event), 200);
   await until("the credit everywhere", async () => ((await balance(2)) === 100_000 ? true : undefined));
-  await boxes.cut(0);
+  await boxes.cutPower(0);
   await until("an answer after the death of one", async () =>
     (await deliver(at(1), event)) === 200 ? true : undefined,
   );
@@ -212,7 +212,7 @@ test("from the home page, an administrator credits a payment that the box did no
     "the finding",
     async () => (await box.client.call("GET /api/v1/payment-findings", {})).total === 1,
   );
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await page.getByRole("link", { name: say("fr", "admin.fix.payments") }).click();
   const link = page.getByRole("link", { name: say("fr", "payments.findings.open"), exact: true });
   await link.waitFor();

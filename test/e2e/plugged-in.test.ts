@@ -44,7 +44,7 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
     params: { terminal: "hall" as never },
     body: { printers },
   });
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await page.route("**/api/v1/discovery/devices", (route) =>
     route.fulfill({ json: { devices: [known, { ...keyboard, could }] } }),
   );

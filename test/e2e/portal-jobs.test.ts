@@ -15,7 +15,7 @@ test("three documents: some pages of one, two together at one price, the one tha
   skip,
   timeout,
 }, async () => {
-  const { box, printer, page, picture, accessible } = await shared();
+  const { box, printer, page, picture, assertAccessible: accessible } = await shared();
   for (const title of ["Un", "Deux", "Trois"])
     await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
@@ -97,7 +97,7 @@ test("an address is copied where the browser keeps its clipboard from pages with
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await shared();
+  const { page, picture, assertAccessible: accessible } = await shared();
   await page.addInitScript("Object.defineProperty(navigator, 'clipboard', { value: undefined })");
   await tab(page, "portal.printers").waitFor();
   await page.reload();
@@ -123,7 +123,7 @@ test("a phone that calls itself mobile: its document is nobody's until its owner
     body: { mode: "pull", printers: ["hall" as never], least: "bound", makeDefault: true },
   });
   await printJob(box.ready.ipp, testDocument("Secret"), "mobile", "Secret");
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByText(/Un document de 3 pages a été envoyé depuis cet appareil/).waitFor();
   assert.equal(await page.getByText("Secret").count(), 0, "whoever else sits there reads no title");
   await picture("portal-from-here");

@@ -17,7 +17,7 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
   await unfold(page, "portal.notices");
   await page.getByRole("combobox", { name: "Document imprimé" }).click();

@@ -15,7 +15,7 @@ test("signed out elsewhere: what was typed is still there after signing in again
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
   await unfold(page, "portal.mine.password");
   await page.getByLabel("Nouveau mot de passe, 8 caractères au moins").fill("half of a new secr");

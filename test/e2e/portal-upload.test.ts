@@ -33,7 +33,7 @@ test("several at once, a PNG among them: each waits with its pages and price, an
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone", scheme: "dark" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone", scheme: "dark" });
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   const [chooser] = await Promise.all([
     page.waitForEvent("filechooser"),
@@ -73,7 +73,7 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
   skip,
   timeout,
 }, async () => {
-  const { page, picture, accessible } = await shared();
+  const { page, picture, assertAccessible: accessible } = await shared();
   const lie = "\u202Efdp.exe";
   const thesis = pdf(`${"a".repeat(10_000)}.pdf`);
   await choose(

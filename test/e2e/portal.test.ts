@@ -19,7 +19,7 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   skip,
   timeout,
 }, async () => {
-  const { box, printer, page, picture, accessible } = await shared();
+  const { box, printer, page, picture, assertAccessible: accessible } = await shared();
   await page.setViewportSize(sizes.phone);
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
   await priced(box);
@@ -82,7 +82,7 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
 });
 
 test("the account: use, code, language; signed out elsewhere it asks again", { skip, timeout }, async () => {
-  const { box, page, picture, accessible } = await shared();
+  const { box, page, picture, assertAccessible: accessible } = await shared();
   await page.setViewportSize(sizes.desk);
   await tab(page, "portal.account").click();
   await page.getByText("Ce que vous avez imprimé").waitFor();
@@ -148,7 +148,7 @@ test("over TLS: a cookie of the safe name only, live news, no way in by the othe
     params: { login: "amelie" },
     body: { password },
   });
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {
     size: "phone",
     ignoreCertificate: true,
   });

@@ -200,7 +200,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
   await admin.page.getByRole("combobox", { name: "Paper type" }).click();
   await admin.page.getByRole("option", { name: "Letterhead" }).click();
   await admin.picture("options-queue-form");
-  await admin.accessible();
+  await admin.assertAccessible();
   await admin.page.getByRole("button", { name: "Save" }).click();
   await admin.page.getByRole("dialog").waitFor({ state: "detached" });
   await admin.page.goto(new URL("/admin/printers?open=hall", box.ready.http).href);
@@ -210,7 +210,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
 
   await printJob(box.ready.ipp, testDocument("Menu"), "amelie", "Menu");
   await pricedJobs(box, 1);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("button", { name: "Options d'impression" }).click();
   const paperType = page.getByRole("combobox", { name: "Type de papier" });
   assert.equal(await paperType.inputValue(), "Papier à en-tête");

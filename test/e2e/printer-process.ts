@@ -18,7 +18,7 @@ export interface PrinterReport {
 export interface PrinterProcess {
   readonly uri: string;
   /** Pages that came out and requests, since it was started. */
-  seen(): Promise<PrinterReport>;
+  fetchReport(): Promise<PrinterReport>;
   tell(act: "jam" | "resume" | "stall" | "forget" | "restart", ...args: readonly unknown[]): Promise<void>;
   stop(): Promise<void>;
 }
@@ -48,7 +48,7 @@ export async function startPrinterProcess(
   };
   return {
     uri,
-    seen: () => ask(),
+    fetchReport: () => ask(),
     tell: async (act, ...args) => void (await ask(act, args)),
     stop: async () => {
       child.stdin.end();

@@ -12,7 +12,7 @@ const skip = needs("chromium-headless-shell");
 test("a student creates an account with a code sent by mail", { skip, timeout }, async (t) => {
   await using server = await startSmtpServer();
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/settings?q=mail");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/settings?q=mail");
   await page.getByLabel("Serveur de messagerie", { exact: true }).fill("127.0.0.1");
   await page.getByLabel("Port du serveur de messagerie").fill(String(server.port));
   await page.getByLabel("Adresse d'expéditeur").fill("print@school.example");
@@ -33,7 +33,7 @@ test("a student creates an account with a code sent by mail", { skip, timeout },
   await dialog.getByLabel("Adresse e-mail").fill("zoe@school.example");
   await dialog.getByLabel("Identifiant").fill("zoe");
   await student.picture("register");
-  await student.accessible();
+  await student.assertAccessible();
   await dialog.getByRole("button", { name: "M'envoyer un code" }).click();
   const { text } = await server.mail(({ to }) => to.includes("zoe@school.example"));
   await dialog.getByLabel("Code reçu par e-mail").fill(/: (\d{6})\./.exec(text)?.[1] ?? "");

@@ -89,7 +89,7 @@ test("three boxes make the same files of a report, and mail it once though the o
   const { boxes: all } = await boxes.view(0);
   const dead = boxes.all.findIndex(({ name }) => all.some((box) => box.name === name && box.executor));
   const living = [0, 1, 2].filter((i) => i !== dead);
-  await boxes.cut(dead);
+  await boxes.cutPower(dead);
   assert.equal(server.mails.length, 0, "the day is not over");
   const nextLook = (): Promise<void> => clock.forward(boxes.at(living[0] ?? 0), lookS);
   for (let passed = 0; passed < leftS; passed += lookS) await nextLook();
@@ -98,9 +98,9 @@ test("three boxes make the same files of a report, and mail it once though the o
   if (server.mails.length === 0) await nextLook();
   const { text } = await server.mail();
   assert.match(text, new RegExp(`departments-${today}-${today}\\.csv`));
-  await boxes.again(dead);
+  await boxes.restart(dead);
   await clock.forward(boxes.at(dead), lookS);
-  await boxes.sees(dead, ({ linked }) => linked, "it is back");
+  await boxes.waitForView(dead, ({ linked }) => linked, "it is back");
   await clock.forward(boxes.at(dead), lookS);
   assert.equal(server.mails.length, 1);
 });

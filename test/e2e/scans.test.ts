@@ -168,7 +168,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await form.getByLabel(say("fr", "admin.scanner.escl")).fill(device.address);
   await form.getByLabel(say("fr", "admin.scanner.ifax")).check();
   await desk.picture("scanner-form");
-  await desk.accessible();
+  await desk.assertAccessible();
   await form.getByRole("button", { name: say("fr", "admin.scanner.add") }).click();
   await desk.page.getByRole("link", { name: "copieur", exact: true }).waitFor();
 
@@ -210,7 +210,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
   );
   await screen.picture("scan-done-1280");
 
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("heading", { name: say("fr", "portal.scans") }).waitFor();
   await picture("scans-phone", true);
   await accessible();
@@ -228,7 +228,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await desk.page.getByRole("button", { name: say("fr", "admin.scans.to") }).click();
   await desk.page.getByRole("dialog").getByLabel(say("fr", "admin.scans.folder")).waitFor();
   await desk.picture("scan-targets");
-  await desk.accessible();
+  await desk.assertAccessible();
 });
 
 test("a jam in the feeder and half a file by FTP are told at the screen, on the owner's page and in the file's name", {

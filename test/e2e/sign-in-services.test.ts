@@ -35,7 +35,7 @@ test("CAS: an administrator adds the service, tries it and switches it on; a stu
   const here = await namedHall(t);
   const cas = await startCasServer({ amelie: { mail: "amelie@school.example" }, stranger: {} });
   t.after(() => cas.close());
-  const { page, picture, accessible } = await consoleAt(
+  const { page, picture, assertAccessible: accessible } = await consoleAt(
     t,
     { ...here.box, ready: { ...here.box.ready, http: originOf(here) } },
     {},
@@ -67,7 +67,7 @@ test("CAS: an administrator adds the service, tries it and switches it on; a stu
   await phone.page.goto(`${originOf(here)}/my/account`);
   await phone.page.getByRole("link", { name: /Compte lycée/ }).waitFor();
   await phone.picture("sign-in-with-service");
-  await phone.accessible();
+  await phone.assertAccessible();
   await signInAt(phone.page, "Compte lycée", "stranger");
   await phone.page.getByText(/stranger.*n'a pas de compte ici/).waitFor();
   await phone.picture("sign-in-stranger");
@@ -119,7 +119,7 @@ test("two steps: an administrator sets up an app, and signs in with its code", {
   timeout,
 }, async (t) => {
   const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "admin.menu") }).click();
   await page.getByRole("button", { name: "Mon compte : Odile Marchand" }).click();
   await page.getByRole("button", { name: say("fr", "factor.begin") }).waitFor();

@@ -103,7 +103,7 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await printJob(box.ready.ipp, testDocument("Devoir"), "amelie", "Devoir");
   await pricedJobs(box, 2);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByLabel("Imprimante", { exact: true }).selectOption("hall");
   const essay = page.getByRole("article", { name: "Exposé" });
   await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
@@ -167,7 +167,7 @@ test("at the console a printing job has its own button to stop it", { skip, time
     body: { printer: "hall" } as never,
     once: "release-essay",
   });
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
   await open(page, "Impressions", "En cours");
   await page.getByRole("link", { name: "Essay" }).click();
   const stop = page.getByRole("button", { name: "Arrêter l'impression" });

@@ -45,11 +45,11 @@ test("refused at another box, and refused while it was cut off: the timeline say
   await until(async () => (await refusals(boxes.at(0))).length === 1, "the deciding box tells of it");
   assert.match(String(await refusals(boxes.at(0))), /^Poster,.*0[.,]30/);
 
-  await boxes.cut(0);
-  await boxes.sees(1, ({ linked }) => !linked, "it is cut off");
+  await boxes.cutPower(0);
+  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   await refusedAt(boxes.at(1), "Essay", 2);
   assert.equal(printer.jobs.length, 0);
-  await boxes.again(0);
+  await boxes.restart(0);
   for (const i of [0, 1])
     await until(
       async () => (await refusals(boxes.at(i))).some(([title]) => title === "Essay"),

@@ -36,7 +36,7 @@ test("the browser warns, the page helps, the authority is installed, and the por
   const stranger = await openBrowser(t);
   const warned = await openWindow(t, stranger);
   await assert.rejects(warned.page.goto(https), /ERR_CERT_AUTHORITY_INVALID/);
-  const { page, picture, accessible } = await openWindow(t, stranger, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, stranger, { size: "phone" });
   await page.goto(box.ready.http);
   await page.getByRole("link", { name: "Faire confiance à ce boîtier" }).waitFor();
   await picture("trust-sign-in");
@@ -62,7 +62,7 @@ test("the browser warns, the page helps, the authority is installed, and the por
     await dark.page.getByRole("button", { name: "Windows" }).click();
     await dark.page.getByRole("link", { name: /CRT/ }).waitFor();
     await dark.picture(`trust-${language}-dark`);
-    await dark.accessible();
+    await dark.assertAccessible();
   }
 
   const store = join(home, ".pki/nssdb");
@@ -97,7 +97,7 @@ test("at an address nobody vouches for the account says what is missing, and the
     params: { login: "amelie" },
     body: { password },
   });
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(`${box.ready.http}/my/account`);
   await enter(page, "amelie");
   await page

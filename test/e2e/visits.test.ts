@@ -58,7 +58,7 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
   });
   await open(box);
   const browser = await openBrowser(t);
-  const { page, picture, accessible } = await openWindow(t, browser, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, browser, { size: "phone" });
   // The code on the screen beside the printer leads to the sign-in page.
   await page.goto(new URL("/?printer=hall", box.ready.http).href);
   await page.getByRole("link", { name: say("fr", "visit.title") }).click();

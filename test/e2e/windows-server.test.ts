@@ -51,7 +51,7 @@ test("queues of a Windows server are set up in the console and charge their send
   const { box } = await ownHall(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` },
   });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
+  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
   const bring = (name: string, text: string) =>
     page
       .locator("input[type=file]")

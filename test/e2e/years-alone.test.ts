@@ -69,21 +69,21 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   const device = `network-line\n        address: 127.0.0.1:${(reader.address() as AddressInfo).port}`;
   await observer.box.stop();
   Object.assign(observer, { config: observer.config.replace("simulated-reader", device) });
-  const box = await boxes.again(1);
+  const box = await boxes.restart(1);
   const [socket] = (await connected) as [Socket];
   t.after(() => socket.destroy());
-  await boxes.sees(1, ({ linked }) => linked, "it is linked");
+  await boxes.waitForView(1, ({ linked }) => linked, "it is linked");
   await printJob(box.ready.ipp, testDocument("A year later"));
   await pricedJobs(boxes.at(0), 1);
   await pricedJobs(box, 1);
-  await boxes.sees(
+  await boxes.waitForView(
     1,
     ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0),
     "credit is set aside there",
   );
 
-  await boxes.cut(0);
-  await boxes.sees(1, ({ linked }) => !linked, "it is cut off");
+  await boxes.cutPower(0);
+  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   socket.write(`${card}\r\n`);
   await says(box, /Your PIN/);
   await keys(box, "7531#");

@@ -18,8 +18,8 @@ export const backupsOfNobody: Pick<
   },
   restores: {
     failure: undefined,
-    brought: async () => undefined,
-    take: async () => refuse("backup-unusable", { detail: "no-backup" }),
+    findUploaded: async () => undefined,
+    upload: async () => refuse("backup-unusable", { detail: "no-backup" }),
     discard: async () => undefined,
     begin: async () => refuse("backup-unusable", { detail: "backup-gone" }),
   },

@@ -78,9 +78,9 @@ export interface FakeBox {
   /** Passes a fact to all followers. */
   tell(fact: Fact): void;
   /** A printer is not as it was. */
-  printersMoved(): void;
+  notifyPrintersChanged(): void;
   /** The books have what was told of by then. */
-  booked(revision: number): void;
+  notifyBooked(revision: number): void;
   readonly typed: string[];
   readonly cardReading: CardReading;
   /** Settings of mail and of registration. */
@@ -136,10 +136,10 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     tell: (fact) => {
       for (const tell of told) tell(fact);
     },
-    booked: (revision) => {
+    notifyBooked: (revision) => {
       for (const tell of readers) tell(revision);
     },
-    printersMoved: () => {
+    notifyPrintersChanged: () => {
       for (const tell of moved) tell();
     },
     printsAtOnce: true,
@@ -186,14 +186,14 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
   };
 
-  const propose: Accounting["propose"] = async (command) => {
+  const propose: Accounting["execute"] = async (command) => {
     fake.proposals.push(command as Command);
     if (fake.failNext) {
       const fault = fake.failNext;
       fake.failNext = undefined;
       throw fault;
     }
-    const outcome = world.propose(command);
+    const outcome = world.execute(command);
     index();
     if (fake.loseNext) {
       fake.loseNext = false;
@@ -210,8 +210,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
   };
 
   const accounting: Accounting = {
-    propose,
-    ask: (query) => answer(query as Query<"user"> as never, reader) as never,
+    execute: propose,
+    query: (query) => answer(query as Query<"user"> as never, reader) as never,
     follow: (tell) => {
       told.add(tell);
       return () => told.delete(tell);
@@ -312,7 +312,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     voterSignIn: signInAtVoters(undefined),
     signIn: {
       byPassword: async (login, password) => {
-        const user = accounting.ask({ name: "user-by-name", typed: login });
+        const user = accounting.query({ name: "user-by-name", typed: login });
         return user && !user.closed && user.password === hashOf(password) ? user : refuse("sign-in-failed");
       },
     },
@@ -391,7 +391,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     inspect: async () => refuse("document-unreadable"),
     present: new SignedInPeople(clock),
     setup: {
-      isOpen: () => accounting.ask({ name: "claimed" }) === undefined,
+      isOpen: () => accounting.query({ name: "claimed" }) === undefined,
       check: async (code) => (code === "RIGHT-CODE" ? undefined : refuse("setup-code-wrong")),
       code: () => undefined,
       done: async () => undefined,
@@ -471,7 +471,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       counted: (device) => fake.counted.get(device),
       refuses: () => undefined,
       probe: async (printer) => {
-        const uri = accounting.ask({ name: "printer", printer })?.uri ?? "";
+        const uri = accounting.query({ name: "printer", printer })?.uri ?? "";
         if (uri.includes("silent")) throw new Fault("printer-failed", "no answer", { retry: "later" });
         const capabilities = {
           makeModel: "Test 3000",

@@ -6,7 +6,7 @@ import { zero } from "../../daemon/domain/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 import { box } from "../daemon/state/world.ts";
 
-export function aloneCluster(accounting: Pick<Accounting, "ask">): Cluster {
+export function aloneCluster(accounting: Pick<Accounting, "query">): Cluster {
   const none = async () => refuse("cluster-none");
   return {
     storage: () => [],
@@ -15,8 +15,8 @@ export function aloneCluster(accounting: Pick<Accounting, "ask">): Cluster {
         here: box,
         role: "alone",
         version: "0.0.0",
-        boxes: accounting.ask({ name: "boxes" }),
-        level: accounting.ask({ name: "level" }),
+        boxes: accounting.query({ name: "boxes" }),
+        level: accounting.query({ name: "level" }),
         link: { revision: 1, undrained: 0 },
         executor: undefined,
         seen: () => undefined,

@@ -3,7 +3,7 @@ import type { Accounting } from "../../daemon/accounting.ts";
 import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 
-export function typedInto(typed: string[], accounting: Pick<Accounting, "ask">): Terminals {
+export function typedInto(typed: string[], accounting: Pick<Accounting, "query">): Terminals {
   const followers = new Set<() => void>();
   const screen = (): { state: string; lines: string[]; twoLines: [string, string] } => ({
     state: typed.length === 0 ? "idle" : "jobs",
@@ -16,7 +16,7 @@ export function typedInto(typed: string[], accounting: Pick<Accounting, "ask">):
     return undefined;
   };
   const known = (terminal: string): boolean =>
-    accounting.ask({ name: "terminals" }).some((one) => one.name === terminal);
+    accounting.query({ name: "terminals" }).some((one) => one.name === terminal);
   const gone = (terminal: string) => refuse("no-such-thing", { kind: "terminal", name: terminal });
 
   return {

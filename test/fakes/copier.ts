@@ -78,7 +78,7 @@ export async function startCopier(
     // Asks again and again: the agent starts the program with the first question, which takes longer than an answer may.
     const deps = { ...system, access: { community: "public", port } };
     const asked = (tries: number): Promise<unknown> =>
-      SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), async (line) => {
+      SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), async (line) => {
         const found = await line.rows(subtrees, 1);
         if ([...found.values()].flat().filter((value) => value !== undefined).length < subtrees.length)
           throw new Error("no counters yet");

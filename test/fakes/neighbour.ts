@@ -20,7 +20,7 @@ export interface Neighbour {
   /** The same, at the neighbour's end. */
   readonly beside: readonly string[];
   /** Output of Avahi's command; its exit code says nothing. */
-  ask(program: "avahi-browse" | "avahi-resolve", ...args: string[]): Promise<string>;
+  runAvahi(program: "avahi-browse" | "avahi-resolve", ...args: string[]): Promise<string>;
 }
 
 const avahiConfig = `[server]
@@ -90,7 +90,7 @@ export async function startNeighbour(t: TestContext): Promise<Neighbour> {
     address,
     under: inside(here),
     beside: inside(there),
-    ask: async (program, ...args) => {
+    runAvahi: async (program, ...args) => {
       const { stdout } = await run(program, args, { env, timeout: 10_000 }).catch(
         (error: { stdout?: string }) => ({
           stdout: error.stdout ?? "",

@@ -53,7 +53,7 @@ export interface PresentedCard {
   /** Commands that reached the card. */
   readonly commands: readonly string[];
   /** Number of times that pcscd looked whether the card is still there. */
-  looks(): number;
+  countPresenceChecks(): number;
   remove(): Promise<void>;
 }
 
@@ -156,7 +156,7 @@ function playCard(card: VirtualCard, pcscd: number, port: number): PresentedCard
   });
   return {
     commands,
-    looks: () => looks,
+    countPresenceChecks: () => looks,
     remove: async () => {
       child.kill("SIGKILL");
       await exited;

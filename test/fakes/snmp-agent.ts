@@ -199,7 +199,7 @@ export async function startSnmpAgent(
     typeof who === "string" || !who[0] ? {} : { session: new SnmpSession(snmpUser(who[0]), system) };
   const deps = { ...system, access: { community: typeof who === "string" ? who : "", port }, ...session };
   const asked = (): Promise<unknown> =>
-    SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
+    SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
   const heard = (tries: number): Promise<unknown> =>
     asked().catch((error) => (tries > 1 ? heard(tries - 1) : Promise.reject(error)));
   const start = async (): Promise<() => Promise<void>> => {

@@ -125,7 +125,7 @@ function heardSecurely(bytes: Uint8Array): Answer | undefined {
   session.hear(introduction, 1);
   const heard = session.hear(bytes, 1);
   // The next question must still be possible.
-  session.question(2, ["1.3.6.1"]);
+  session.buildRequest(2, ["1.3.6.1"]);
   return typeof heard === "string" ? { requestId: 1, error: 0, bindings: [] } : heard;
 }
 

@@ -8,15 +8,15 @@ export interface FuzzedBox {
   /** Resident bytes; undefined when it is gone. */
   memory(): Promise<number | undefined>;
   /** Longest event-loop stall, ms. */
-  longest(): Promise<number>;
+  longestStall(): Promise<number>;
   /** Lines it logged as errors. */
-  mistakes(): readonly string[];
+  loggedErrors(): readonly string[];
   /** Jobs it took, those that wait and those that ended: how deep the inputs come. */
   jobs(): Promise<number>;
   /** Sets a printer up, or at another address: it is asked all that it can. */
-  meet(printer: string, uri: string): Promise<void>;
+  setPrinter(printer: string, uri: string): Promise<void>;
   /** Searches for printers, as an administrator at the console does. */
-  lookAround(): Promise<void>;
+  discoverPrinters(): Promise<void>;
   /** Its exit code. */
   stop(): Promise<number | null>;
 }
@@ -63,8 +63,8 @@ export async function startFuzzedBox(): Promise<FuzzedBox> {
       const kib = /^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1];
       return kib === undefined ? undefined : Number(kib) * 1024;
     },
-    longest: async () => (await client.call("GET /api/v1/status", {})).loop.longestMs,
-    mistakes: () =>
+    longestStall: async () => (await client.call("GET /api/v1/status", {})).loop.longestMs,
+    loggedErrors: () =>
       box
         .log()
         .split("\n")
@@ -73,11 +73,11 @@ export async function startFuzzedBox(): Promise<FuzzedBox> {
       const { held, unclaimed } = (await client.call("GET /api/v1/status", {})).jobs;
       return held + unclaimed + (await box.rows()).filter(({ kind }) => kind === "job").length;
     },
-    meet: async (printer, uri) =>
+    setPrinter: async (printer, uri) =>
       void (await client
         .call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri } })
         .catch(() => undefined)),
-    lookAround: async () =>
+    discoverPrinters: async () =>
       void (await client.call("GET /api/v1/discovery/printers", {}).catch(() => undefined)),
     stop: async () => {
       const code = await box.stop();

@@ -49,10 +49,10 @@ export async function lieTo(
   );
   const asked = hosts.map(async (host, i) => {
     // Each time another address: what was heard at the last one counts no more.
-    for (let n = 0; !stop.asked; n++) await box.meet(`liar-${i}`, `ipp://${host}:${port}/ipp/print/${n}`);
+    for (let n = 0; !stop.asked; n++) await box.setPrinter(`liar-${i}`, `ipp://${host}:${port}/ipp/print/${n}`);
   });
   const looking = (async () => {
-    while (!stop.asked) await box.lookAround();
+    while (!stop.asked) await box.discoverPrinters();
   })();
   await Promise.all([...asked, looking, announce(seed, lies, stop, clock)]);
   await Promise.all(agents.map((agent: Liar) => agent.close()));

@@ -39,7 +39,7 @@ export async function takesPayfipAnswers(seed: number, index: number): Promise<b
   const text = change(body, chance, 4);
   const http = async () => ({ status: 200, text });
   try {
-    const report = await payfip.ask({ http, now: () => 0 }, account, { id, reference });
+    const report = await payfip.fetchStatus({ http, now: () => 0 }, account, { id, reference });
     const payment = { id, amount: fromMinorUnits(cents, 2), mode: "live" } as const;
     // V is a payment by direct debit.
     const isProven = Object.entries({ ...paid, resultrans: "[PV]" }).every((field) => says(text, field));

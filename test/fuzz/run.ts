@@ -136,10 +136,10 @@ async function box(): Promise<FuzzTarget> {
   const ms = systemClock.monotonic() - started;
   const after = await fuzzed.memory();
   const lived = after !== undefined;
-  const [jobs, longestMs] = lived ? [await fuzzed.jobs(), await fuzzed.longest()] : [0, 0];
+  const [jobs, longestMs] = lived ? [await fuzzed.jobs(), await fuzzed.longestStall()] : [0, 0];
   const exit = await fuzzed.stop();
   const memory = { before, peak: Math.max(peak, after ?? 0), after: after ?? 0 };
-  return { sockets, lies, good, mistakes: fuzzed.mistakes(), jobs, longestMs, memory, lived, exit, ms };
+  return { sockets, lies, good, mistakes: fuzzed.loggedErrors(), jobs, longestMs, memory, lived, exit, ms };
 }
 
 /** A part at a time, looking at the box's memory between. */

@@ -40,7 +40,7 @@ export const kioskShots: readonly Shot[] = [
   {
     name: "kiosk-stopped",
     as: "kiosk",
-    first: async ({ box, hinder }) => {
+    first: async ({ box, setPrinterTrouble: hinder }) => {
       await keys(box, "#");
       await says(box, /[12] of/);
       await hinder("hall", "jam");
@@ -50,7 +50,7 @@ export const kioskShots: readonly Shot[] = [
   {
     name: "kiosk-result",
     as: "kiosk",
-    first: ({ hinder }) => hinder("hall"),
+    first: ({ setPrinterTrouble: hinder }) => hinder("hall"),
     see: async ({ page, say }) => {
       await page.getByRole("heading", { name: say("kiosk.result") }).waitFor();
       await page

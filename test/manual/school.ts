@@ -29,7 +29,7 @@ const holidaysOf = Date.UTC(2026, 11, 19);
 export interface School {
   readonly box: BoxProcess;
   /** Stops a printer by hand; undefined: repairs it. */
-  hinder(printer: string, trouble?: "jam" | "empty" | "off"): Promise<void>;
+  setPrinterTrouble(printer: string, trouble?: "jam" | "empty" | "off"): Promise<void>;
 }
 
 /** A box of its own, ended with `t`. */
@@ -62,7 +62,7 @@ export async function openSchool(t: Ending): Promise<School> {
     await printJob(box.ready.ipp, documentOf(leaves), login, title);
   await printJob(box.ready.ipp, documentOf([{ heading: "?", lines: [] }]), "poste-12", "Sans titre");
   await pricedJobs(box, waiting.length);
-  return { box, hinder };
+  return { box, setPrinterTrouble: hinder };
 }
 
 /** Its last day is yesterday, and its first no longer ago than lists of thirty days look back, at any hour. */
@@ -78,7 +78,7 @@ async function thirtyDays(data: string, paper: string): Promise<void> {
 }
 
 /** The printers are moved as the demonstration's strip moves them: by a screen. */
-async function handsOn({ client, ready }: BoxProcess): Promise<School["hinder"]> {
+async function handsOn({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
   const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
     params: { terminal: "hall" as never },
   });

@@ -15,7 +15,7 @@ const killed =
     const i = await which(site, fault);
     await site.kill(i, etcd);
     await lasts(fault);
-    await site.again(i);
+    await site.restart(i);
   };
 
 const paused =
@@ -36,7 +36,7 @@ const cut =
 
 const planned = async (_: Site, { box }: PlannedFault): Promise<number> => box;
 /** Finds the leading voter; during an election, the planned one. */
-const deciding = async (site: Site, { box }: PlannedFault): Promise<number> => (await site.deciding()) ?? box;
+const deciding = async (site: Site, { box }: PlannedFault): Promise<number> => (await site.findLeader()) ?? box;
 
 function* others(site: Site, box: number): Generator<number> {
   for (const i of site.stations.keys()) if (i !== box) yield i;
@@ -65,12 +65,12 @@ const doings: Readonly<Record<PlannedFault["kind"], FaultAction>> = {
   "a box is restarted": async (site, fault) => {
     await site.stop(fault.box);
     await lasts(fault);
-    await site.again(fault.box);
+    await site.restart(fault.box);
   },
   "all boxes lose power": async (site, fault) => {
     await Promise.all(site.stations.map((_, i) => site.kill(i, "etcd")));
     await lasts(fault);
-    await Promise.all(site.stations.map((_, i) => site.again(i)));
+    await Promise.all(site.stations.map((_, i) => site.restart(i)));
   },
   // A leader that is silent for some heartbeats leads no more.
   "the lead moves": async (site, fault) => {

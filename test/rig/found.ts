@@ -90,7 +90,7 @@ async function standing(site: Site, i: number): Promise<QuietFacts> {
 }
 
 async function countedPages(site: Site, i: number): Promise<number> {
-  const { lines } = (await site.surely(i, "GET", `quotas/department/${department}`)) as {
+  const { lines } = (await site.sendWithRetries(i, "GET", `quotas/department/${department}`)) as {
     readonly lines: readonly { readonly used: number }[];
   };
   return lines[0]?.used ?? 0;
@@ -104,7 +104,7 @@ async function books(site: Site, i: number): Promise<string> {
 }
 
 const verification = async (site: Site, i: number): Promise<BoxFacts["verification"]> =>
-  (await site.surely(i, "GET", "ledger/verification")) as BoxFacts["verification"];
+  (await site.sendWithRetries(i, "GET", "ledger/verification")) as BoxFacts["verification"];
 
 const mostAtOnce = 1_000;
 
@@ -117,7 +117,7 @@ async function all<T>(
 ): Promise<T[]> {
   const found: T[] = [];
   for (let after = ""; ; ) {
-    const page = await site.surely(
+    const page = await site.sendWithRetries(
       i,
       "GET",
       `${list}?limit=${mostAtOnce}${after && `&after=${encodeURIComponent(after)}`}`,

@@ -52,8 +52,8 @@ export const killing =
       };
       took(await until(moves, "money moves again"), name);
       await gone;
-      await site.again(decides);
-      await site.whole();
+      await site.restart(decides);
+      await site.waitUntilConnected();
       await Promise.all(asked);
     }
   };

@@ -14,7 +14,7 @@ export interface Links {
   readonly outside: string;
   place(i: number): Promise<LinkSettings>;
   /** The processes of box `i`, as they are when asked. */
-  runs(i: number, processes: () => readonly (number | undefined)[]): void;
+  trackProcesses(i: number, processes: () => readonly (number | undefined)[]): void;
   /** Nothing of what `from` sends arrives at `to` any more. */
   cut(from: number, to: number): Promise<void>;
   /** Everything arrives again. */

@@ -70,7 +70,7 @@ class NamespaceLinks implements Links {
     };
   }
 
-  runs(): void {}
+  trackProcesses(): void {}
 
   async cut(from: number, to: number): Promise<void> {
     const neighbour = [this.#host(to), "dev", `${this.#tag}b${from}`] as const;

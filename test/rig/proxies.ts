@@ -58,7 +58,7 @@ class ProxyLinks implements CountingLinks {
     };
   }
 
-  runs(i: number, processes: () => readonly (number | undefined)[]): void {
+  trackProcesses(i: number, processes: () => readonly (number | undefined)[]): void {
     this.#processes.set(i, processes);
   }
 

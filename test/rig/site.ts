@@ -85,7 +85,7 @@ export class Site implements AsyncDisposable {
       site.#starts.set(name, start);
       const box = await start();
       site.#logs.set(name, [box]);
-      links.runs(i, () => [box.pid, etcdOf(data)]);
+      links.trackProcesses(i, () => [box.pid, etcdOf(data)]);
       site.stations.push({ name, data, ipp: `ipp://${listen.ipp}/ipp/print`, box, id: box.ready.box });
     }
     return site;
@@ -96,7 +96,7 @@ export class Site implements AsyncDisposable {
   }
 
   /** Sends a request once, as a user of this box would. */
-  ask(
+  sendRequest(
     i: number,
     method: string,
     path: string,
@@ -106,7 +106,7 @@ export class Site implements AsyncDisposable {
   }
 
   /** Again until it is done; throws when it is refused for good. */
-  async surely(
+  async sendWithRetries(
     i: number,
     method: string,
     path: string,
@@ -116,7 +116,7 @@ export class Site implements AsyncDisposable {
     const what = `${method} ${path} at ${this.at(i).name}`;
     let why = "";
     return until(async () => {
-      const answer = await this.ask(i, method, path, {
+      const answer = await this.sendRequest(i, method, path, {
         ...(body ? { body } : {}),
         ...(once ? { once } : {}),
       });
@@ -128,7 +128,7 @@ export class Site implements AsyncDisposable {
   }
 
   async view(i: number): Promise<ClusterView | undefined> {
-    return (await this.ask(i, "GET", "cluster")).body as ClusterView | undefined;
+    return (await this.sendRequest(i, "GET", "cluster")).body as ClusterView | undefined;
   }
 
   /** Says whether the box is cut off, or not done with booking its journal: it shows what it knows. */
@@ -138,10 +138,10 @@ export class Site implements AsyncDisposable {
   }
 
   /** Finds the leading voter, as the running boxes report it. */
-  async deciding(): Promise<number | undefined> {
+  async findLeader(): Promise<number | undefined> {
     for (const [i, { box }] of this.stations.entries()) {
       if (!box) continue;
-      const { body } = await this.ask(i, "GET", "cluster", { timeoutMs: 2_000 });
+      const { body } = await this.sendRequest(i, "GET", "cluster", { timeoutMs: 2_000 });
       const found = (body as ClusterView | undefined)?.boxes?.find(({ executor }) => executor);
       const at = this.stations.findIndex(({ id }) => id === found?.id);
       if (at >= 0) return at;
@@ -150,15 +150,15 @@ export class Site implements AsyncDisposable {
   }
 
   /** All of them one ledger, and the first so many decide. */
-  async gather(voters: number): Promise<void> {
-    await this.surely(0, "POST", "cluster");
+  async formCluster(voters: number): Promise<void> {
+    await this.sendWithRetries(0, "POST", "cluster");
     await until(async () => (await this.view(0))?.role === "voter", "the first box founds a cluster");
     for (let i = 1; i < this.stations.length; i++) {
-      const { token } = await this.surely(0, "POST", "cluster/tokens", {});
-      await this.surely(i, "POST", "cluster/membership", { token });
+      const { token } = await this.sendWithRetries(0, "POST", "cluster/tokens", {});
+      await this.sendWithRetries(i, "POST", "cluster/membership", { token });
       await until(async () => (await this.view(i))?.role === "observer", `${this.at(i).name} joins`);
       if (i < voters) {
-        await this.surely(0, "POST", `cluster/boxes/${this.at(i).name}/vote`);
+        await this.sendWithRetries(0, "POST", `cluster/boxes/${this.at(i).name}/vote`);
         const vote = async (): Promise<boolean> =>
           (await this.view(0))?.boxes.filter(({ role }) => role === "voter").length === i + 1;
         await until(vote, `${i + 1} boxes vote`).catch((error: Error) => {
@@ -167,11 +167,11 @@ export class Site implements AsyncDisposable {
         });
       }
     }
-    await this.whole();
+    await this.waitUntilConnected();
   }
 
   /** Every box runs and reaches every other. */
-  async whole(withinMs = patienceMs): Promise<void> {
+  async waitUntilConnected(withinMs = patienceMs): Promise<void> {
     for (const [i, { name }] of this.stations.entries()) {
       const reaches = async (): Promise<boolean> => {
         const seen = await this.view(i);
@@ -206,13 +206,13 @@ export class Site implements AsyncDisposable {
   }
 
   /** `program`: of another version from now on, until it starts again. */
-  async again(i: number, program?: string): Promise<void> {
+  async restart(i: number, program?: string): Promise<void> {
     const station = this.at(i);
     if (station.box) return;
     const box = await (this.#starts.get(station.name) as (program?: string) => Promise<BoxProcess>)(program);
     station.box = box;
     this.#logs.get(station.name)?.push(box);
-    this.links.runs(i, () => [box.pid, etcdOf(station.data)]);
+    this.links.trackProcesses(i, () => [box.pid, etcdOf(station.data)]);
   }
 
   /** A signal to this box's daemon, its etcd, or both. */

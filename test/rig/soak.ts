@@ -45,7 +45,7 @@ export async function soak(
   const history = new History();
   const faults = new Map<string, number>();
   await using site = await Site.start({ boxes, links, ...defined({ program }) });
-  await site.gather(boxes);
+  await site.formCluster(boxes);
   await furnish(site, history);
   say(`${boxes} boxes are one ledger, joined by ${links.kind}; seed ${seed}`);
 
@@ -78,7 +78,7 @@ export async function soak(
     await Promise.all(people);
     await told;
     await site.links.heal();
-    await site.whole();
+    await site.waitUntilConnected();
     found = await settled(site);
     wrong.push(...violations(history, found));
   } catch (error) {

@@ -26,12 +26,12 @@ const nobodyMs = 200;
 
 /** People, a price, a printer and a queue: at any box, it is everywhere. */
 export async function furnish(site: Site, history: History): Promise<void> {
-  await site.surely(0, "PUT", "prices/default", { mono: sidePrice, color: 2_000 });
-  await site.surely(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
-  await site.surely(0, "PUT", "queues/school", { mode: "pull", printers: [printerName], makeDefault: true });
-  await site.surely(0, "PUT", `quotas/department/${department}`, { pages: 1_000_000, span: "year" });
+  await site.sendWithRetries(0, "PUT", "prices/default", { mono: sidePrice, color: 2_000 });
+  await site.sendWithRetries(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
+  await site.sendWithRetries(0, "PUT", "queues/school", { mode: "pull", printers: [printerName], makeDefault: true });
+  await site.sendWithRetries(0, "PUT", `quotas/department/${department}`, { pages: 1_000_000, span: "year" });
   for (const login of people) {
-    await site.surely(0, "POST", "users", { login, name: login, limited: true, department });
+    await site.sendWithRetries(0, "POST", "users", { login, name: login, limited: true, department });
     await move(site, history, { kind: "top-up", login, amount: firstCredit, id: `first-of-${login}` }, [[0]]);
   }
 }
@@ -66,7 +66,7 @@ export async function move(
     const asked = turn.map(async (i) => {
       const { name: box } = site.at(i);
       movement.boxes.push(box);
-      const { fate, body } = await site.ask(i, "POST", `users/${login}/${kind}s`, {
+      const { fate, body } = await site.sendRequest(i, "POST", `users/${login}/${kind}s`, {
         once: id,
         body: { amount, reason: id },
       });
@@ -184,7 +184,7 @@ export class Workload {
   async #look(login: string, at: number): Promise<number | undefined> {
     const before = await this.#site.isAlone(at);
     const beganAt = systemClock.monotonic();
-    const { fate, body } = await this.#site.ask(at, "GET", `users/${login}`);
+    const { fate, body } = await this.#site.sendRequest(at, "GET", `users/${login}`);
     if (fate !== "done") return undefined;
     const balance = Number(body?.["balance"]);
     const boxes = [this.#site.at(at).name];
@@ -233,7 +233,7 @@ export class Workload {
 
   /** Some job that waits at this box is asked for twice at the same moment, under two keys: one print may come of it. */
   async #release(chance: Chance, at: number): Promise<void> {
-    const { body } = await this.#site.ask(at, "GET", "jobs?held=true");
+    const { body } = await this.#site.sendRequest(at, "GET", "jobs?held=true");
     const jobs = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).filter(
       // Its bytes are here.
       ({ price, title }) => price !== undefined && this.#sentTo.get(title) === this.#site.at(at).name,
@@ -246,7 +246,7 @@ export class Workload {
 
   async #releaseOne({ id, title }: WaitingJob, at: number): Promise<Answer> {
     const beganAt = systemClock.monotonic();
-    const answer = await this.#site.ask(at, "POST", `jobs/${id}/release`, {
+    const answer = await this.#site.sendRequest(at, "POST", `jobs/${id}/release`, {
       once: this.#id(),
       body: { printer: printerName },
     });

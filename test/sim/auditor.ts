@@ -45,7 +45,7 @@ export class Auditor {
   readonly #wrongAnswers: string[] = [];
 
   /** Records that a user saw the job, with its title. */
-  saw(job: JobId, title: string): void {
+  recordTitle(job: JobId, title: string): void {
     this.#titles.set(job, title);
   }
 
@@ -57,7 +57,7 @@ export class Auditor {
   }
 
   /** Checks a refused release: right only where another request concerned the job, or its owner may have been short of money. */
-  refused(sent: SentDocument, { refused }: Refusal, { alone, paid }: RequestedRelease): void {
+  checkRefusal(sent: SentDocument, { refused }: Refusal, { alone, paid }: RequestedRelease): void {
     const otherwiseBusy = !alone || sent.canceled !== "no";
     if ((refused === "job-not-possible" || refused === "job-not-found") && otherwiseBusy) return;
     const mayBeShort = sent.given || paid < this.#atMost(sent.user);
@@ -67,10 +67,10 @@ export class Auditor {
   }
 
   /** True at every moment, crashed or not. */
-  *always({ durable, rows, printer }: Evidence): Generator<string> {
-    for (const job of printer.jobs.values()) this.saw(job.reference.split(".")[0] as JobId, job.title);
+  *checkInvariants({ durable, rows, printer }: Evidence): Generator<string> {
+    for (const job of printer.jobs.values()) this.recordTitle(job.reference.split(".")[0] as JobId, job.title);
     for (const { value } of recordsUnder(durable, "/q/job/"))
-      this.saw((value as Job).id, (value as Job).title);
+      this.recordTitle((value as Job).id, (value as Job).title);
     yield* this.#wrongAnswers;
     yield* breaches(wholeOf(durable));
     yield* this.#books(rows, printer);
@@ -87,7 +87,7 @@ export class Auditor {
   /** True once the printer answers again and time has passed. */
   *atRest(evidence: Evidence, users: readonly UserId[]): Generator<string> {
     const { durable, rows, printer } = evidence;
-    yield* this.always(evidence);
+    yield* this.checkInvariants(evidence);
     yield* this.nothingReserved(durable);
     if (this.hasQuotas) yield* uncounted(durable, (owner) => sidesIn(rows, owner));
     const settled = new Set(
@@ -115,7 +115,7 @@ export class Auditor {
   }
 
   /** Checks jobs after all paid, with a working printer and every held job released: they came out whole, and were charged. */
-  *printed(titles: readonly string[], rows: readonly Row[]): Generator<string> {
+  *checkPrinted(titles: readonly string[], rows: readonly Row[]): Generator<string> {
     for (const title of titles) {
       const sent = this.sent.get(title) as SentDocument;
       const row = jobRows(rows).find((row) => this.#titleOf(row) === title);

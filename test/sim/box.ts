@@ -103,7 +103,7 @@ export class SimBox {
       inspect: (_format, open) => inspect(open()),
       releases: { release: this.release },
       answers: () => true,
-      recorded: (id) => this.#intake.settled(id),
+      recorded: (id) => this.#intake.markRecorded(id),
       clock,
       log: silent,
       box: simBox,
@@ -158,7 +158,7 @@ export class SimBox {
   }
 
   #fateOf(id: JobId): LeftoverState {
-    if (this.accounting.ask({ name: "job", id })) return "live";
+    if (this.accounting.query({ name: "job", id })) return "live";
     return recordsUnder(this.#disk.keys, `/k/row/job.${id}/`).next().value ? "ended" : "unknown";
   }
 }

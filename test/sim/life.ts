@@ -99,9 +99,9 @@ export class SimLife {
     this.#inDanger = true;
     this.#calm = this.#options.crashAtStep !== undefined;
     for (let i = 0; i < (this.#options.deeds ?? 24) && this.#violations.length === 0; i++) {
-      if (this.#box.life.alive) this.#workload.deed();
+      if (this.#box.life.alive) this.#workload.runRandomAction();
       await this.#time.pass(this.#chance.below(4_000));
-      this.#check(this.#auditor.always(this.#seen()));
+      this.#check(this.#auditor.checkInvariants(this.#seen()));
     }
     await this.#heal();
     this.#inDanger = false;
@@ -119,7 +119,7 @@ export class SimLife {
   async #setUp(): Promise<void> {
     const by = { kind: "operator", name: "sim" } as const;
     const { accounting } = this.#box;
-    void accounting.propose({
+    void accounting.execute({
       name: "init-box",
       by,
       box: simBox as BoxId,
@@ -133,11 +133,11 @@ export class SimLife {
       color: money(priceList.color),
       sizes: {},
     };
-    void accounting.propose({ name: "set-price", by, profile });
-    void accounting.propose({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
+    void accounting.execute({ name: "set-price", by, profile });
+    void accounting.execute({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
     const calibrated = { perCopy: false, countsBlankBacks: false, calibratedAt: 1 };
     if (this.#chance.is(0.7))
-      void accounting.propose({ name: "report-printer", by, printer: hall, evidence: calibrated });
+      void accounting.execute({ name: "report-printer", by, printer: hall, evidence: calibrated });
     for (const mode of queues) {
       const queue = {
         name: queueName(mode),
@@ -146,10 +146,10 @@ export class SimLife {
         leastStrength: "named",
         tell: "auto",
       } as const;
-      void accounting.propose({ name: "set-queue", by, makeDefault: mode === "pull", queue });
+      void accounting.execute({ name: "set-queue", by, makeDefault: mode === "pull", queue });
     }
     for (const user of users)
-      void accounting.propose({
+      void accounting.execute({
         name: "add-user",
         by,
         user,
@@ -157,7 +157,7 @@ export class SimLife {
         displayName: user,
         limited: true,
       });
-    if (this.#auditor.hasQuotas) for (const command of limiting(users)) void accounting.propose(command);
+    if (this.#auditor.hasQuotas) for (const command of limiting(users)) void accounting.execute(command);
     await this.#time.pass(100);
     this.#steps = 0;
   }
@@ -234,7 +234,7 @@ export class SimLife {
     this.#printer.sound = true;
     if (!this.#box.life.alive) await this.#time.pass(rebirthMs.least + rebirthMs.more);
     if (this.#auditor.hasQuotas)
-      for (const command of unlimiting()) void this.#box.accounting.propose(command);
+      for (const command of unlimiting()) void this.#box.accounting.execute(command);
     this.#auditor.hasQuotas = false;
     this.#workload.payForAll();
     await this.#time.pass(shortlyMs);
@@ -244,7 +244,7 @@ export class SimLife {
     const byCard = [...waiting, ...fresh.filter((sent) => !printsAlone(sent)).map(({ title }) => title)];
     for (const job of this.#workload.priced()) if (byCard.includes(job.title)) this.#workload.release(job);
     await this.#time.pass(allPrintedMs);
-    this.#check(this.#auditor.printed([...waiting, ...fresh.map(({ title }) => title)], this.#seen().rows));
+    this.#check(this.#auditor.checkPrinted([...waiting, ...fresh.map(({ title }) => title)], this.#seen().rows));
     this.#check(this.#auditor.atRest(this.#seen(), users));
   }
 

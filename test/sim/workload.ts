@@ -35,7 +35,7 @@ export class Workload {
   }
 
   /** One deed of chance. */
-  deed(): void {
+  runRandomAction(): void {
     const { chance, printer } = this.#world;
     const which = chance.next();
     if (which < 0.2) this.pay(chance.pick(users), 500 * (1 + chance.below(20)));
@@ -98,7 +98,7 @@ export class Workload {
       (answer) => {
         if (!box.life.alive || isRefusal(answer)) return;
         sent.fate = "taken";
-        auditor.saw(answer.id, title);
+        auditor.recordTitle(answer.id, title);
       },
       () => {},
     );
@@ -106,7 +106,7 @@ export class Workload {
   }
 
   waiting(): readonly Job[] {
-    return this.#world.box().accounting.ask({ name: "jobs", held: true });
+    return this.#world.box().accounting.query({ name: "jobs", held: true });
   }
 
   /** Jobs that a terminal offers. */
@@ -127,7 +127,7 @@ export class Workload {
     for (let card = 0; card < cards; card++) {
       box.release({ job: job.id, printer: hall, ticket: plainTicket, by }).then(
         (answer) => {
-          if (box.life.alive && isRefusal(answer)) auditor.refused(sent, answer, asked);
+          if (box.life.alive && isRefusal(answer)) auditor.checkRefusal(sent, answer, asked);
         },
         () => {},
       );
@@ -158,7 +158,7 @@ export class Workload {
     const sent = auditor.sent.get(job.title) as SentDocument;
     if (sent.canceled === "no") sent.canceled = "asked";
     const box = this.#world.box();
-    box.accounting.propose({ name: "cancel-job", by, job: job.id, reason: "unwanted" }).then(
+    box.accounting.execute({ name: "cancel-job", by, job: job.id, reason: "unwanted" }).then(
       (answer) => {
         if (box.life.alive && !isRefusal(answer)) sent.canceled = "yes";
       },
@@ -176,13 +176,13 @@ export class Workload {
     const user = chance.pick(users.filter((each) => each !== job.sender.user));
     const given = this.#world
       .box()
-      .accounting.propose({ name: "assign-job", by, job: job.id, user, reason: "theirs" });
+      .accounting.execute({ name: "assign-job", by, job: job.id, user, reason: "theirs" });
     given.catch(() => {});
   }
 
   #stopOne(): void {
     const { accounting, releases } = this.#world.box();
-    for (const reservation of accounting.ask({ name: "reservations" }))
+    for (const reservation of accounting.query({ name: "reservations" }))
       releases.running(reservation.job)?.stop();
   }
 }

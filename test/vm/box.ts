@@ -15,7 +15,7 @@ export class RemoteBox {
   }
 
   /** Resolves when it answers. */
-  async answers(withinMs: number): Promise<void> {
+  async waitUntilUp(withinMs: number): Promise<void> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
       const isThere = await fetch(`${this.#origin}/api/v1/setup`, {
@@ -31,7 +31,7 @@ export class RemoteBox {
   }
 
   /** Throws with the sentence of the box where it refuses. A restart of the machine leaves questions without an answer or an end. */
-  async ask<Answer = Record<string, unknown>>(
+  async sendRequest<Answer = Record<string, unknown>>(
     route: string,
     body?: unknown,
     headers: Record<string, string> = {},

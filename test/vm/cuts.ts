@@ -27,13 +27,13 @@ export async function cutUnderLoad(site: Site, cut: number, restart: () => Promi
   await site.machine.cutPower();
   await Promise.all(people);
   site.machine = await restart();
-  await box.answers(patienceMs);
+  await box.waitUntilUp(patienceMs);
   const startSeconds = ((clock.monotonic() - site.machine.startedAt) / 1000).toFixed(0);
-  const { ok, sentence } = await box.ask<{ ok: boolean; sentence?: string }>(
+  const { ok, sentence } = await box.sendRequest<{ ok: boolean; sentence?: string }>(
     "GET /api/v1/ledger/verification",
   );
   assert.ok(ok, sentence);
-  const { jobs } = await box.ask<{ jobs: { title: string }[] }>("GET /api/v1/jobs?held=true&limit=1000");
+  const { jobs } = await box.sendRequest<{ jobs: { title: string }[] }>("GET /api/v1/jobs?held=true&limit=1000");
   const kept = jobs.filter(({ title }) => title.startsWith(`Cut ${cut},`)).length;
   assert.ok(kept >= taken, `${taken} documents were acknowledged, and ${kept} are there`);
   site.say(

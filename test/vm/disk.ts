@@ -29,7 +29,7 @@ async function isReadable(disk: string): Promise<boolean> {
 /** Starts a computer without a TPM again after a cut: its key is where the console says, and another box's key on the stick is kept. */
 export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
   const { box, folder, say } = site;
-  const { key, recoveryKey } = await box.ask<{ key?: string; recoveryKey?: string }>("GET /api/v1/box/disk");
+  const { key, recoveryKey } = await box.sendRequest<{ key?: string; recoveryKey?: string }>("GET /api/v1/box/disk");
   assert.equal(key, place);
   await cutUnderLoad(site, 1, async () => {
     assert.equal(await isReadable(join(folder, "disk.img")), false, "the data is not encrypted");
@@ -48,7 +48,7 @@ export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<v
 /** Pulls the cable and the disk while people print. `cut`: its number. */
 export async function moveDisk(site: Site, cut: number): Promise<void> {
   const { box, folder, say } = site;
-  const { key, recoveryKey = "" } = await box.ask<{ key?: string; recoveryKey?: string }>(
+  const { key, recoveryKey = "" } = await box.sendRequest<{ key?: string; recoveryKey?: string }>(
     "GET /api/v1/box/disk",
   );
   assert.equal(key, "tpm");
@@ -64,11 +64,11 @@ export async function moveDisk(site: Site, cut: number): Promise<void> {
     return site.start([...stick, ...plugged("QUOIN-KEY")]);
   });
   assert.equal(
-    (await box.ask<{ key?: string }>("GET /api/v1/box/disk")).key,
+    (await box.sendRequest<{ key?: string }>("GET /api/v1/box/disk")).key,
     "tpm",
     "the new computer's own",
   );
-  await box.ask("DELETE /api/v1/box/disk/recovery-key");
-  assert.equal((await box.ask<{ recoveryKey?: string }>("GET /api/v1/box/disk")).recoveryKey, undefined);
+  await box.sendRequest("DELETE /api/v1/box/disk/recovery-key");
+  assert.equal((await box.sendRequest<{ recoveryKey?: string }>("GET /api/v1/box/disk")).recoveryKey, undefined);
   say("its disk tells nothing in another computer, and the recovery key opens it there");
 }

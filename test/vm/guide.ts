@@ -22,8 +22,8 @@ export async function followGuide(site: Site): Promise<void> {
   };
   let code = "";
   await step("from power on to the code on the screen", async () => {
-    code = (await machine.shows(/code\s?:\s([A-Z0-9]{5}-[A-Z0-9]{5})/, patienceMs))[1] ?? "";
-    await box.answers(patienceMs);
+    code = (await machine.waitForConsole(/code\s?:\s([A-Z0-9]{5}-[A-Z0-9]{5})/, patienceMs))[1] ?? "";
+    await box.waitUntilUp(patienceMs);
   });
   // The screen is drawn anew every five seconds.
   await clock.sleep(15_000);

@@ -231,7 +231,7 @@ export class Machine {
   }
 
   /** Resolves with the match once its console shows it. */
-  async shows(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
+  async waitForConsole(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
       const found = pattern.exec(await this.console());

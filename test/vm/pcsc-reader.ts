@@ -45,26 +45,26 @@ interface ListedDevice {
 export async function tryPcscReader({ machine, box, folder, say }: Site): Promise<void> {
   const path = join(folder, "card");
   await rm(path, { force: true });
-  await box.ask("PATCH /api/v1/settings", { values: { terminals } });
+  await box.sendRequest("PATCH /api/v1/settings", { values: { terminals } });
   await machine.plugCardReader(path);
   const { driver, vendorId, productId, port } = await patiently("the PC/SC reader", async () => {
-    const { devices } = await box.ask<{ devices: ListedDevice[] }>("GET /api/v1/discovery/devices");
+    const { devices } = await box.sendRequest<{ devices: ListedDevice[] }>("GET /api/v1/discovery/devices");
     return devices.find((device) => device.driver === "pcsc");
   });
-  await box.ask("POST /api/v1/terminals/hall/devices", { driver, vendorId, productId, port });
+  await box.sendRequest("POST /api/v1/terminals/hall/devices", { driver, vendorId, productId, port });
   const becomes = (wanted: string) => async (): Promise<true | undefined> => {
-    const { devices } = await box.ask<{ devices: { name: string; state: string }[] }>("GET /api/v1/status");
+    const { devices } = await box.sendRequest<{ devices: { name: string; state: string }[] }>("GET /api/v1/status");
     return devices.some(({ name, state }) => name === "hall/pcsc" && state === wanted) || undefined;
   };
   await patiently("its driver", becomes("ready"));
   const presented = await present(path, cards.mifareClassic(card));
   await patiently("Amélie at the terminal", async () => {
-    const { lines } = await box.ask<{ lines: string[] }>("GET /api/v1/terminals/hall/screen");
+    const { lines } = await box.sendRequest<{ lines: string[] }>("GET /api/v1/terminals/hall/screen");
     return lines.some((line) => line.includes("Amélie")) || undefined;
   });
   presented.destroy();
   await machine.pullCardReader();
   await patiently("its absence", becomes("absent"));
-  await box.ask("PATCH /api/v1/settings", { values: { terminals } });
+  await box.sendRequest("PATCH /api/v1/settings", { values: { terminals } });
   say("a PC/SC reader is found through pcscd, reads a card, and is missed when it is pulled");
 }

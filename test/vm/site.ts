@@ -56,19 +56,19 @@ export const papers = async (site: Site): Promise<number> =>
 
 /** Starts the box for the first time, and sets it up with a stick. */
 export async function meet({ machine, box, say }: Site): Promise<void> {
-  await box.answers(patienceMs);
+  await box.waitUntilUp(patienceMs);
   say(
     `first start: the box answers ${((clock.monotonic() - machine.startedAt) / 1000).toFixed(0)} s after power on`,
   );
   await machine.plugStick(stickLabel);
-  await machine.shows(new RegExp(`type this code: ${stickCode}`), patienceMs);
+  await machine.waitForConsole(new RegExp(`type this code: ${stickCode}`), patienceMs);
   say("a stick that is plugged in sets its language and its code");
   await machine.pullStick();
 }
 
 export async function claim({ box, say }: Site): Promise<void> {
-  await box.ask("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
-  const { memoryBytes } = await box.ask<{ memoryBytes: number }>("GET /api/v1/status");
+  await box.sendRequest("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
+  const { memoryBytes } = await box.sendRequest<{ memoryBytes: number }>("GET /api/v1/status");
   assert.ok(memoryBytes <= 200e6, `${memoryBytes} bytes of memory`);
   say(
     `claimed with that code, which is on its screen, too; the box uses ${Math.round(memoryBytes / 2 ** 20)} MiB of memory`,
@@ -91,8 +91,8 @@ export async function typeUnheard({ machine, say }: Site): Promise<void> {
 
 /** Signs in to a machine that was kept. */
 export async function comeBack({ box }: Site): Promise<void> {
-  await box.answers(patienceMs);
-  await box.ask("POST /api/v1/session", { login: "ada", password });
+  await box.waitUntilUp(patienceMs);
+  await box.sendRequest("POST /api/v1/session", { login: "ada", password });
 }
 
 export const terminals = `
@@ -105,7 +105,7 @@ export const terminals = `
 
 /** This host is a computer whose users are believed: only their documents come out by the card alone. */
 const openQueue = (box: RemoteBox): Promise<unknown> =>
-  box.ask("PUT /api/v1/queues/school", {
+  box.sendRequest("PUT /api/v1/queues/school", {
     mode: "pull",
     printers: ["hall"],
     release: "automatic",
@@ -115,21 +115,21 @@ const openQueue = (box: RemoteBox): Promise<unknown> =>
 
 /** A printer, a price, a queue, and Amélie with a card and five euros; a reader that types like a keyboard, and a coin acceptor. */
 export async function furnish({ machine, box, say, printerPort }: Site): Promise<void> {
-  await box.ask("PUT /api/v1/prices/default", { mono: 500, color: 2000 });
-  await box.ask("PUT /api/v1/printers/hall", { uri: `ipp://${hostAddress}:${printerPort}/ipp/print` });
+  await box.sendRequest("PUT /api/v1/prices/default", { mono: 500, color: 2000 });
+  await box.sendRequest("PUT /api/v1/printers/hall", { uri: `ipp://${hostAddress}:${printerPort}/ipp/print` });
   await openQueue(box);
-  await box.ask("POST /api/v1/users", { login: "amelie", name: "Amélie", limited: true });
-  await box.ask("POST /api/v1/users/amelie/cards", { number: card });
-  await box.ask(
+  await box.sendRequest("POST /api/v1/users", { login: "amelie", name: "Amélie", limited: true });
+  await box.sendRequest("POST /api/v1/users/amelie/cards", { number: card });
+  await box.sendRequest(
     "POST /api/v1/users/amelie/top-ups",
     { amount: 50_000, reason: "cash" },
     { "idempotency-key": "first-credit" },
   );
-  await box.ask("PATCH /api/v1/settings", { values: { terminals } });
-  await box.ask("POST /api/v1/box/restart", {});
+  await box.sendRequest("PATCH /api/v1/settings", { values: { terminals } });
+  await box.sendRequest("POST /api/v1/box/restart", {});
   const ready = async (): Promise<true | undefined> => {
     const { devices } = await box
-      .ask<{ devices: { state: string }[] }>("GET /api/v1/status")
+      .sendRequest<{ devices: { state: string }[] }>("GET /api/v1/status")
       .catch(() => ({ devices: [] }));
     return devices.length === 2 && devices.every(({ state }) => state === "ready") ? true : undefined;
   };
@@ -159,7 +159,7 @@ export async function sendWord(site: Site): Promise<void> {
   const title = "Letter";
   await send(site, title, "preview.docx");
   await patiently("its page", async () => {
-    const { jobs } = await site.box.ask<{ jobs: { title: string; impressions?: number }[] }>(
+    const { jobs } = await site.box.sendRequest<{ jobs: { title: string; impressions?: number }[] }>(
       "GET /api/v1/jobs?held=true",
     );
     return jobs.some((job) => job.title === title && job.impressions === 1) ? true : undefined;
@@ -192,7 +192,7 @@ export async function printWithCard(site: Site): Promise<void> {
   const before = await papers(site);
   await send(site);
   await patiently("its price", async () => {
-    const { jobs } = await box.ask<{ jobs: { price?: unknown }[] }>("GET /api/v1/jobs?held=true");
+    const { jobs } = await box.sendRequest<{ jobs: { price?: unknown }[] }>("GET /api/v1/jobs?held=true");
     return jobs.every(({ price }) => price !== undefined) ? true : undefined;
   });
   const idle = await machine.screen();
@@ -209,8 +209,8 @@ export async function printWithCard(site: Site): Promise<void> {
 
 /** The slot opens for whoever shows a card, and the coin becomes credit. */
 export async function insertCoin({ machine, box, coins, say }: Site): Promise<void> {
-  const state = async () => (await box.ask<{ state: string }>("GET /api/v1/terminals/hall/screen")).state;
-  const balance = async () => (await box.ask<{ balance: number }>("GET /api/v1/users/amelie")).balance;
+  const state = async () => (await box.sendRequest<{ state: string }>("GET /api/v1/terminals/hall/screen")).state;
+  const balance = async () => (await box.sendRequest<{ balance: number }>("GET /api/v1/users/amelie")).balance;
   let taken = 0;
   const insert = (): boolean => {
     const isTaken = coins.insert(200);
@@ -235,7 +235,7 @@ export async function touchScreen({ machine, box, say }: Site): Promise<void> {
     await machine.picture(join(pictures, "vm-touch.png"));
     await machine.touch(five.x, five.y);
     await clock.sleep(2_000);
-    return (await box.ask<{ state: string }>("GET /api/v1/terminals/hall/screen")).state === "idle"
+    return (await box.sendRequest<{ state: string }>("GET /api/v1/terminals/hall/screen")).state === "idle"
       ? undefined
       : true;
   });
@@ -246,14 +246,14 @@ export async function touchScreen({ machine, box, say }: Site): Promise<void> {
 /** Fixes the address that the box has, as the console does: a browser that finds it there confirms it. */
 export async function setNetwork({ box, say }: Site): Promise<void> {
   const fixed = { address: "10.0.2.15", prefix: 24, gateway: hostAddress };
-  const { confirm } = await box.ask<{ confirm: { page: string } }>("PUT /api/v1/network", {
+  const { confirm } = await box.sendRequest<{ confirm: { page: string } }>("PUT /api/v1/network", {
     fixed,
     nameServers: [],
     timeServers: [],
   });
   const [, token] = confirm.page.split("#");
   const confirmed = () =>
-    box.ask("POST /api/v1/network/confirmation", { token }).then(
+    box.sendRequest("POST /api/v1/network/confirmation", { token }).then(
       () => true as const,
       () => undefined,
     );
@@ -266,10 +266,10 @@ export async function loseInVlan({ machine, box, folder, say }: Site): Promise<v
   const file = join(folder, "cable.pcap");
   await machine.recordCable(file);
   const fixed = { address: "10.0.42.15", prefix: 24, gateway: "10.0.42.1" };
-  await box.ask("PUT /api/v1/network", { fixed, vlan: 42, nameServers: [], timeServers: [] });
+  await box.sendRequest("PUT /api/v1/network", { fixed, vlan: 42, nameServers: [], timeServers: [] });
   // QEMU's address for the network card as the sender, then the tag of 802.1Q.
   const tagged = Buffer.from("5254001234568100002a", "hex");
   await patiently("a tagged frame", async () => ((await readFile(file)).includes(tagged) ? true : undefined));
-  await box.answers(patienceMs);
+  await box.waitUntilUp(patienceMs);
   say("a VLAN tags its frames, and the former address comes back where no browser confirms the new one");
 }

@@ -44,23 +44,23 @@ export async function tryUpdates(site: Site): Promise<void> {
   const system = await readFile(join(work, "system.squashfs"));
 
   await assert.rejects(
-    box.ask(
+    box.sendRequest(
       "POST /api/v1/update",
       signed(system.subarray(0, 5000), later(1), generateKeyPairSync("ed25519").privateKey),
     ),
     /signature/,
   );
   await assert.rejects(
-    box.ask("POST /api/v1/update", signed(system.subarray(0, 5000), later(-1), key)),
+    box.sendRequest("POST /api/v1/update", signed(system.subarray(0, 5000), later(-1), key)),
     /older/,
   );
   say("an unsigned update and an older one are refused");
 
   const trialMinutes = (minutes: string) =>
-    box.ask("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
+    box.sendRequest("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
   // Under emulation a box starts in a minute, and on a busy computer in five.
   await trialMinutes("8");
-  await box.ask("POST /api/v1/update", signed(system, later(1), key));
+  await box.sendRequest("POST /api/v1/update", signed(system, later(1), key));
   await result(site, built + 1, "installed");
   say("an update runs in the other slot, and stays");
 
@@ -87,7 +87,7 @@ export async function tryUpdates(site: Site): Promise<void> {
     "-e",
     ...lacking.map((each) => `usr/${each}`),
   ]);
-  await box.ask("POST /api/v1/update", signed(await readFile(broken), later(2), key));
+  await box.sendRequest("POST /api/v1/update", signed(await readFile(broken), later(2), key));
   await rm(broken);
   say(`a broken one gives way: ${await result(site, built + 2, "went-back")}`);
 }
@@ -95,7 +95,7 @@ export async function tryUpdates(site: Site): Promise<void> {
 /** Waits through the restarts of the machine. */
 function result({ box }: Site, built: number, state: string): Promise<string> {
   const look = async (): Promise<string | undefined> => {
-    const { last } = await box.ask<UpdateAnswer>("GET /api/v1/update").catch((): UpdateAnswer => ({}));
+    const { last } = await box.sendRequest<UpdateAnswer>("GET /api/v1/update").catch((): UpdateAnswer => ({}));
     if (last?.release?.built !== built * 1000 || last.state === "writing" || last.state === "trying")
       return undefined;
     assert.equal(last.state, state, last.sentence);

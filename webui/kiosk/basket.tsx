@@ -45,7 +45,7 @@ export function Basket({ screen }: { readonly screen: BasketScreen }) {
 }
 
 function Line({ row }: { readonly row: Row }) {
-  const { title, facts, price, problem, outlook } = useJobWording();
+  const { title, facts, price, problem, listWarnings: outlook } = useJobWording();
   return (
     <li className={parts.line}>
       <span className={parts.name} dir="auto">

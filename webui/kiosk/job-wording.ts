@@ -16,7 +16,7 @@ export interface JobWording extends Wording {
   readonly ink: (row: Row) => string;
   readonly facts: (row: Row) => string;
   /** Warnings about its printer before the user confirms. */
-  readonly outlook: (row: Row) => readonly string[];
+  readonly listWarnings: (row: Row) => readonly string[];
   /** The price, or why there is none yet. */
   readonly price: (row: Row) => string;
   readonly review: (ended: EndedJob) => string;
@@ -57,7 +57,7 @@ function jobWordingOf(words: Words, currency: string): JobWording {
       "fault" in problem ? faultSentence(language, problem.fault) : sentence(language, problem, currency),
     told: (message) =>
       messageSentence(language, message, currency, legible(message.title ?? "") || say("screen.untitled")),
-    outlook: (row) => {
+    listWarnings: (row) => {
       const {
         printer: own,
         price: here,

@@ -108,7 +108,7 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
 }
 
 function Said({ screen }: { readonly screen: JobScreen }) {
-  const { say, problem, money, outlook } = useJobWording();
+  const { say, problem, money, listWarnings: outlook } = useJobWording();
   const { row, missing, repriced } = screen;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard

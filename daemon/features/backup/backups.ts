@@ -24,7 +24,7 @@ const takenName = "taken.backup";
 interface Parts extends Pick<BackupContext, "data" | "log"> {
   readonly clock: Pick<BackupContext["clock"], "now">;
   readonly backup: BackupContext["backup"];
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
 }
 
 /** Boxes named in one command: each writes a key, of 512 that a transaction takes. */
@@ -85,7 +85,7 @@ async function record(
   file: string | undefined,
 ): Promise<void> {
   if (file !== undefined)
-    await rememberBackup(data, { file, madeAt: clock.now() }, accounting.ask({ name: "erasures" })).catch(
+    await rememberBackup(data, { file, madeAt: clock.now() }, accounting.query({ name: "erasures" })).catch(
       (error: unknown) => log.warn("a backup is not in the list of those to be deleted", { error }),
     );
   await forgettable(accounting, journals).catch((error: unknown) =>
@@ -99,7 +99,7 @@ async function forgettable(
 ): Promise<void> {
   for (let from = 0; from < journals.length; from += boxesAtOnce) {
     const boxes = journals.slice(from, from + boxesAtOnce);
-    await accounting.propose({ name: "record-backup", by: { kind: "operator", name: "backup" }, boxes });
+    await accounting.execute({ name: "record-backup", by: { kind: "operator", name: "backup" }, boxes });
   }
 }
 

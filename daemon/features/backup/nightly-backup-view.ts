@@ -7,7 +7,7 @@ import { type Language, say } from "../../words/index.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
 
 export function viewOf({ accounting, clock }: Core, language: Language): NightlyBackupView {
-  const backup = accounting.ask({ name: "nightly-backup" });
+  const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return { version: 0, running: false };
   const { at, folder, user, keep, otherDisk = false, paused = false, version = 1, files, failure } = backup;
   const [last] = files;

@@ -27,7 +27,7 @@ export interface NightlyBackupsParts {
   readonly data: string;
   readonly box: BoxId;
   readonly boxName: () => string;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "unseal">;
   readonly backup: (file: string, passphrase: string) => Promise<BackupResult | Refusal>;
   /** Records a backup that is safe in its folder. `file`: on a disk of this machine. */
@@ -60,7 +60,7 @@ export class NightlyBackups {
 
   async runDue(): Promise<void> {
     const { accounting, box, clock } = this.#parts;
-    const plan = accounting.ask({ name: "nightly-backup" });
+    const plan = accounting.query({ name: "nightly-backup" });
     const since = plan && dueSince(plan, box, clock.now());
     if (!plan || since === undefined) return;
     const isEarly = clock.now() - since < othersFirstMs;
@@ -70,7 +70,7 @@ export class NightlyBackups {
 
   /** Makes one now, and answers when it is safe in its folder. */
   async run(): Promise<Refusal | undefined> {
-    if (!this.#parts.accounting.ask({ name: "nightly-backup" }))
+    if (!this.#parts.accounting.query({ name: "nightly-backup" }))
       return refuse("bad-input", { field: "folder", detail: "missing" });
     const ended = await this.#begin(true);
     return ended === undefined || isRefusal(ended)
@@ -81,20 +81,20 @@ export class NightlyBackups {
   #hasOthers(): boolean {
     const { accounting, box } = this.#parts;
     return accounting
-      .ask({ name: "boxes" })
+      .query({ name: "boxes" })
       .some(({ id, role, removed }) => id !== box && role === "voter" && !removed);
   }
 
   async #begin(asked: boolean): Promise<FolderFailure | Refusal | undefined> {
     if (this.#running) return this.#running;
     const { accounting, box } = this.#parts;
-    const begun = await accounting.propose({
+    const begun = await accounting.execute({
       name: "begin-nightly-backup",
       by: this.#by,
       box,
       ...(asked ? { asked } : {}),
     });
-    const plan = accounting.ask({ name: "nightly-backup" });
+    const plan = accounting.query({ name: "nightly-backup" });
     if (isRefusal(begun)) return begun;
     if (!begun.mine || !plan) return refuse("backup-under-way");
     this.#running ??= this.#make(plan).finally(() => {
@@ -109,10 +109,10 @@ export class NightlyBackups {
     const made = await this.#write(plan).catch(failureOf);
     if ("problem" in made) {
       log.error("the nightly backup failed", { folder: plan.folder, ...made });
-      await accounting.propose({ ...end, failure: made });
+      await accounting.execute({ ...end, failure: made });
       return made;
     }
-    await accounting.propose({ ...end, file: made });
+    await accounting.execute({ ...end, file: made });
     log.info("the nightly backup is made", {
       folder: plan.folder,
       file: made.name,
@@ -120,14 +120,14 @@ export class NightlyBackups {
       ms: clock.now() - made.at,
     });
     const gone = await this.#removeOld();
-    if (gone.length > 0) await accounting.propose({ ...end, gone });
+    if (gone.length > 0) await accounting.execute({ ...end, gone });
     return undefined;
   }
 
   async #write(plan: NightlyBackup): Promise<Omit<BackupFile, "box"> | FolderFailure> {
     const { data, accounting, secrets, backup, record, clock, boxName } = this.#parts;
     const at = clock.now();
-    const passphrase = secrets.unseal(accounting.ask({ name: "backup-secrets" })?.passphrase ?? "");
+    const passphrase = secrets.unseal(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
     if (passphrase === undefined) return { problem: "passphrase-lost" };
     const folder = this.#folderOf(plan);
     const problem = await folder.problem();
@@ -142,7 +142,7 @@ export class NightlyBackups {
       const saved = await folder.save({ file, name, bytes, sha256: await hashOfFile(file) });
       if ("problem" in saved) return saved;
       await record(made, isShared(plan) ? undefined : join(plan.folder, saved.name));
-      await folder.keepErased(accounting.ask({ name: "erasures" }));
+      await folder.keepErased(accounting.query({ name: "erasures" }));
       return { name: saved.name, at, bytes };
     } finally {
       await rm(file, { force: true });
@@ -152,12 +152,12 @@ export class NightlyBackups {
   /** Answers the names of those that are gone. One that cannot be deleted now goes with the next backup. */
   async #removeOld(): Promise<readonly string[]> {
     const { data, accounting, clock, trust } = this.#parts;
-    const plan = accounting.ask({ name: "nightly-backup" });
+    const plan = accounting.query({ name: "nightly-backup" });
     if (!plan) return [];
     const trusted = trust();
     // A wrong clock deletes nothing: set forward, it would make every backup too old.
     const isClockRight = trusted.trusted || trusted.byMs === undefined;
-    const until = isClockRight ? daysAgo(clock.now(), accounting.ask({ name: "retention" }).backups) : 0;
+    const until = isClockRight ? daysAgo(clock.now(), accounting.query({ name: "retention" }).backups) : 0;
     const folder = this.#folderOf(plan);
     const gone: string[] = [];
     for (const file of outlived(plan, until)) {
@@ -171,7 +171,7 @@ export class NightlyBackups {
   #folderOf(plan: NightlyBackup): BackupFolder {
     const { data, box, accounting, secrets, clock } = this.#parts;
     if (!isShared(plan)) return localFolder({ plan, data, box });
-    const password = secrets.unseal(accounting.ask({ name: "backup-secrets" })?.password ?? "") ?? "";
+    const password = secrets.unseal(accounting.query({ name: "backup-secrets" })?.password ?? "") ?? "";
     return sharedFolder({ plan, password, box, clock });
   }
 }

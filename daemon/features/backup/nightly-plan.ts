@@ -28,7 +28,7 @@ export async function saveBackupPlan(
   by: Actor,
 ): Promise<{ readonly key?: string } | Refusal> {
   const { accounting, secrets, nightlyBackups, log } = deps;
-  const before = accounting.ask({ name: "nightly-backup" });
+  const before = accounting.query({ name: "nightly-backup" });
   const plan = await planOf(deps, before, change);
   if (isRefusal(plan)) return plan;
   // Only the first time: a backup of yesterday stays readable with the key that was written down.
@@ -38,7 +38,7 @@ export async function saveBackupPlan(
     passphrase: passphrase && secrets.seal(passphrase),
     password: change.password === undefined ? undefined : secrets.seal(change.password),
   });
-  const set = await accounting.propose({
+  const set = await accounting.execute({
     name: "set-nightly-backup",
     by,
     plan,
@@ -73,7 +73,7 @@ async function planOf(
   if (`${folder}${sep}`.startsWith(`${resolve(deps.data)}${sep}`))
     return refuse("bad-input", { field: "folder", detail: "own-data" });
   // An observer makes none: what its own disks hold says nothing.
-  if (deps.accounting.ask({ name: "box", id: deps.box })?.role === "observer") return refuse("box-observes");
+  if (deps.accounting.query({ name: "box", id: deps.box })?.role === "observer") return refuse("box-observes");
   if (folder === before?.folder) return { ...plan, ...defined({ otherDisk: before.otherDisk }) };
   const failure = await localFolder({ plan, data: deps.data, box: deps.box }).problem();
   if (failure) return refuse("backup-not-made", { detail: failure.problem });

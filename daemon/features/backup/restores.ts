@@ -22,7 +22,7 @@ export interface RestoreParts {
   readonly data: string;
   readonly box: BoxId;
   readonly config: { readonly box: { readonly name: string } };
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly books: Pick<Books, "rows" | "hashOf" | "rowsAfter">;
   readonly keeper: Pick<Keeper, "settled">;
   readonly clock: Pick<Clock, "sleep" | "now">;
@@ -76,8 +76,8 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
   return {
     restores: {
       failure: restored.is === "undone" ? restored.why : undefined,
-      brought: async () => brought && viewOf(parts, brought),
-      take: async (document, passphrase) => {
+      findUploaded: async () => brought && viewOf(parts, brought),
+      upload: async (document, passphrase) => {
         if (isUnderWay) return refuse("restore-under-way");
         isUnderWay = true;
         try {
@@ -103,7 +103,7 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
         const lost = await lostOf(parts, prepared);
         const { about, places } = prepared;
         // The restored state may be older than these erasures: the box repeats them when it starts.
-        await keepErased(parts.data, parts.accounting.ask({ name: "erasures" }));
+        await keepErased(parts.data, parts.accounting.query({ name: "erasures" }));
         const asked = {
           id,
           by,
@@ -156,7 +156,7 @@ async function write(
 async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBackup): Promise<RestoreView> {
   const { about, authority, awaited, box, boxName, currency, rows, outbox, users, held, credit, lastAt } =
     prepared;
-  const jobs = parts.accounting.ask({ name: "jobs" });
+  const jobs = parts.accounting.query({ name: "jobs" });
   const here = new Set(jobs.map((job) => job.id));
   const isSame = box === parts.box;
   return {
@@ -212,9 +212,9 @@ async function lostOf(
 export interface Restores {
   /** Reason why the last restore failed, in the system's own words: the former data is in force. */
   readonly failure: string | undefined;
-  brought(): Promise<RestoreView | undefined>;
+  findUploaded(): Promise<RestoreView | undefined>;
   /** Verified beside the data, which is not touched. Another one takes its place. */
-  take(document: AsyncIterable<Uint8Array>, passphrase?: string): Promise<RestoreView | Refusal>;
+  upload(document: AsyncIterable<Uint8Array>, passphrase?: string): Promise<RestoreView | Refusal>;
   discard(): Promise<Refusal | undefined>;
   /** `name`: what was typed for that of this box. The box starts with it a moment after the answer. */
   begin(asked: {

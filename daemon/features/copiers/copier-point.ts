@@ -56,7 +56,7 @@ export interface CopierPointParts {
   readonly copier: Copier;
   readonly meter: CopierMeter;
   readonly file: CopierFile;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
   /** Word for its pages in lists. */
   readonly titleOf: (service: CopierService | "fax-in") => string;
@@ -387,7 +387,7 @@ export class CopierPoint {
     const { accounting, copier } = this.#parts;
     const { user, activity } = visitor;
     const made = tallyOf(this.#copiesOf(visitor));
-    return accounting.ask({
+    return accounting.query({
       name: "copier-terms",
       copier: copier.name,
       user,
@@ -442,7 +442,7 @@ export class CopierPoint {
     const { service, user, activity, review, received } = pages;
     const sides = tallyOf(pages);
     const booked = await accounting
-      .propose({
+      .execute({
         name: "book-copies" as const,
         by,
         copier: copier.name,

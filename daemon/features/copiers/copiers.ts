@@ -28,7 +28,7 @@ import { CopierFile } from "./record.ts";
 
 export interface CopiersParts {
   readonly data: string;
-  readonly accounting: Pick<Accounting, "ask" | "propose" | "follow">;
+  readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
   readonly box: BoxId;
   readonly titleOf: CopierPointParts["titleOf"];
   readonly nextNumber: () => Promise<number>;
@@ -87,7 +87,7 @@ export class Copiers {
     for (const copier of this.#elsewhere()) if (copier.terminal === terminal) this.#missed.add(copier.name);
     const { accounting, box } = this.#parts;
     const isCounted = accounting
-      .ask({ name: "copiers" })
+      .query({ name: "copiers" })
       .some((copier) => copier.box === box && isOpenedAt(copier, terminal));
     if (!isCounted) return undefined;
     const visit: TerminalVisit = { terminal, visitor, handles: new Map() };
@@ -109,7 +109,7 @@ export class Copiers {
   asksActivity(terminal: TerminalName, user: UserId): boolean {
     const { accounting } = this.#parts;
     return this.#beside(terminal).some(
-      ({ copier }) => accounting.ask({ name: "copier-terms", copier: copier.name, user })?.asksActivity,
+      ({ copier }) => accounting.query({ name: "copier-terms", copier: copier.name, user })?.asksActivity,
     );
   }
 
@@ -121,7 +121,7 @@ export class Copiers {
   #elsewhere(): readonly Copier[] {
     const { accounting, box } = this.#parts;
     return accounting
-      .ask({ name: "copiers" })
+      .query({ name: "copiers" })
       .filter((copier) => copier.box !== box && ["counters", "coin-box"].includes(copier.interface));
   }
 
@@ -172,7 +172,7 @@ export class Copiers {
     const { accounting, box } = this.#parts;
     const wanted = new Map(
       accounting
-        .ask({ name: "copiers" })
+        .query({ name: "copiers" })
         .filter((copier) => copier.box === box && copier.interface !== "none")
         .map((copier) => [copier.name, copier]),
     );
@@ -207,7 +207,7 @@ export class Copiers {
       by: { kind: "box", name: box },
       isPrinting: () =>
         accounting
-          .ask({ name: "reservations" })
+          .query({ name: "reservations" })
           .some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
     const running = { set: setupOf(copier), copier, point, ...devices };
@@ -266,8 +266,8 @@ async function stop({ point, module }: RunningCopier): Promise<void> {
 }
 
 /** Says whether a printer is the copier's machine: the one that it names, or any other at its address. */
-function isSameMachine(accounting: Pick<Accounting, "ask">, copier: Copier, name: PrinterName): boolean {
+function isSameMachine(accounting: Pick<Accounting, "query">, copier: Copier, name: PrinterName): boolean {
   if (name === copier.printer) return true;
-  const printer = accounting.ask({ name: "printer", printer: name });
+  const printer = accounting.query({ name: "printer", printer: name });
   return printer !== undefined && deviceOf(printer) === copier.address.toLowerCase();
 }

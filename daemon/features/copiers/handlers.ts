@@ -22,7 +22,7 @@ const answerMs = 15_000;
 
 export const handlers: Handlers<typeof routes, CopiersContext> = {
   "GET /api/v1/copiers": (deps, { language }) => ({
-    copiers: deps.accounting.ask({ name: "copiers" }).map((copier) => copierView(deps, copier)),
+    copiers: deps.accounting.query({ name: "copiers" }).map((copier) => copierView(deps, copier)),
     profiles: copierProfiles.map(({ title, ...profile }) => {
       const wiring = wirings.find(({ name }) => name === profile.name);
       return {
@@ -31,7 +31,7 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
       };
     }),
     boxes: deps.accounting
-      .ask({ name: "boxes" })
+      .query({ name: "boxes" })
       .flatMap(({ id, name, removed }) => (removed ? [] : [{ id, name, here: id === deps.box }])),
   }),
 
@@ -39,12 +39,12 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
     const profile = chosenProfile(deps, params.copier, change);
     if (typeof profile === "object") return profile;
     const copier = { name: params.copier, ...change, ...defined({ profile }) } as Copier;
-    const set = await deps.accounting.propose({ name: "set-copier", by, copier, ...defined({ version }) });
+    const set = await deps.accounting.execute({ name: "set-copier", by, copier, ...defined({ version }) });
     return isRefusal(set) ? set : copierView(deps, set);
   },
 
   "DELETE /api/v1/copiers/{copier}": ({ accounting }, { params: { copier }, by }) =>
-    accounting.propose({ name: "remove-copier", by, copier }),
+    accounting.execute({ name: "remove-copier", by, copier }),
 
   "POST /api/v1/copiers/proposal": async ({ copiers, clock }, { body }) => {
     try {
@@ -98,10 +98,10 @@ async function withPoint<T>(
   name: CopierName,
   act: (copier: Copier, point: CopierPoint) => Promise<T | Refusal>,
 ): Promise<T | Refusal> {
-  const copier = accounting.ask({ name: "copiers" }).find((each) => each.name === name);
+  const copier = accounting.query({ name: "copiers" }).find((each) => each.name === name);
   if (!copier) return refuse("no-such-thing", { kind: "copier", name });
   const point = await copiers.running(name);
   if (point) return act(copier, point);
-  const box = copier.box && accounting.ask({ name: "box", id: copier.box });
+  const box = copier.box && accounting.query({ name: "box", id: copier.box });
   return refuse("copier-elsewhere", { name: copier.title ?? name, box: box ? box.name : "" });
 }

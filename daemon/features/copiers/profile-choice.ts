@@ -11,7 +11,7 @@ export function chosenProfile(
   name: CopierName,
   change: Partial<Pick<Copier, "interface" | "profile">>,
 ): string | Refusal | undefined {
-  const before = accounting.ask({ name: "copiers" }).find((each) => each.name === name);
+  const before = accounting.query({ name: "copiers" }).find((each) => each.name === name);
   const way = change.interface ?? before?.interface ?? "none";
   if (!change.profile || change.profile === before?.profile || way === "none") return undefined;
   const names = copierProfiles.flatMap((profile) => (profile.interface === way ? [profile.name] : []));

@@ -20,7 +20,7 @@ export async function runTrial(
 ): Promise<Copier | Refusal> {
   const title = copier.title ?? copier.name;
   if (part !== "counted" && part !== "stopped") {
-    if (deps.accounting.ask({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
+    if (deps.accounting.query({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
     if (!copier.trial) return refuse("copier-trial-first");
   }
   const trial = await point
@@ -29,7 +29,7 @@ export async function runTrial(
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
   const kept = withPart(copier.trial, part, trial);
-  return deps.accounting.propose({
+  return deps.accounting.execute({
     name: "set-copier",
     by,
     copier: { name: copier.name, trial: kept },

@@ -32,7 +32,7 @@ export function ownCodeView(deps: Core, user: UserId) {
   if (!own) return {};
   const { code, id, pin } = own;
   const there = deps.accounting
-    .ask({ name: "copiers" })
+    .query({ name: "copiers" })
     .flatMap((copier) => (copier.interface === "codes" ? [codeMakerNamed(copier.profile)] : []));
   return defined({
     code: there.some(({ asksPin }) => !asksPin) ? code : undefined,

@@ -32,7 +32,7 @@ export async function correctMistakes(
   const all = chosen.flatMap((mistake) => correctionFor(mistake) ?? []);
   let corrected = 0;
   for (let first = 0; first < all.length; first += maxCorrectionsAtOnce) {
-    const outcome = await accounting.propose({
+    const outcome = await accounting.execute({
       name: "correct-books",
       by,
       corrections: all.slice(first, first + maxCorrectionsAtOnce),

@@ -35,7 +35,7 @@ export async function bookForEach(
   const failed: BulkResult["failed"] = [];
   let total = 0;
   for (const { id: user, amount } of people) {
-    const name = accounting.ask({ name: "user", id: user })?.name;
+    const name = accounting.query({ name: "user", id: user })?.name;
     const outcome =
       name === undefined ? noSuchUser(user) : await book({ id: `${id}.${user}` as CommandId, user, amount });
     if (isRefusal(outcome))

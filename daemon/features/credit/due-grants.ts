@@ -7,7 +7,7 @@ import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Log } from "../../runtime/log.ts";
 
 interface DueGrantsParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly clock: Clock;
   readonly log: Log;
@@ -25,12 +25,12 @@ export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
 
 /** Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once, whichever box books it. */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
-  if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2)
+  if (accounting.query({ name: "box", id: box })?.role === "observer" || accounting.query({ name: "level" }) < 2)
     return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
-    const { users, next } = accounting.ask({ name: "due-grants", limit: atOnce, ...defined({ after }) });
+    const { users, next } = accounting.query({ name: "due-grants", limit: atOnce, ...defined({ after }) });
     if (users.length > 0)
-      await accounting.propose({ name: "book-grants", by: { kind: "box", name: box }, users });
+      await accounting.execute({ name: "book-grants", by: { kind: "box", name: box }, users });
     if (next === undefined) return;
     after = next;
   }

@@ -12,10 +12,10 @@ export function raising(
   group: string,
   plan: Pick<GrantPlan, "amount" | "span">,
 ): ActSize | undefined {
-  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.ask({ name: "grant-plans" }), [group])))
+  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.query({ name: "grant-plans" }), [group])))
     return undefined;
   const named = accounting
-    .ask({ name: "units", kind: "group" })
+    .query({ name: "units", kind: "group" })
     .filter(({ unit }) => plain(unit.name) === plain(group));
   const people = named.reduce((sum, { members }) => sum + members, 0);
   // A group without members is filled later, perhaps one by one.
@@ -28,12 +28,12 @@ export function joining(
   users: readonly string[],
   groups: readonly string[],
 ): ActSize | undefined {
-  const plans = accounting.ask({ name: "grant-plans" });
+  const plans = accounting.query({ name: "grant-plans" });
   const after = yearlyAmount(planFor(plans, groups));
   const raises = users
     .map(
       (id) =>
-        after - yearlyAmount(planFor(plans, accounting.ask({ name: "user", id: id as UserId })?.groups)),
+        after - yearlyAmount(planFor(plans, accounting.query({ name: "user", id: id as UserId })?.groups)),
     )
     .filter((raise) => raise > 0);
   return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumOf(raises) };

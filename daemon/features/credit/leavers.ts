@@ -8,7 +8,7 @@ import type { Core } from "../../core.ts";
 const mostLeavers = 1_000;
 
 function leavers({ accounting }: Core): LeaverView[] {
-  const { users } = accounting.ask({
+  const { users } = accounting.query({
     name: "people",
     sort: "login",
     down: false,
@@ -17,7 +17,7 @@ function leavers({ accounting }: Core): LeaverView[] {
     limit: mostLeavers,
   });
   return users.flatMap(({ id, login, name, department }): LeaverView[] => {
-    const { own = 0 } = accounting.ask({ name: "user-credit", user: id as UserId }) ?? {};
+    const { own = 0 } = accounting.query({ name: "user-credit", user: id as UserId }) ?? {};
     return own > 0 ? [{ id, login, name, ...defined({ department }), amount: own }] : [];
   });
 }

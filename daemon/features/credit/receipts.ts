@@ -18,7 +18,7 @@ export function findReceipt(deps: Core, me: User, id: RowId): ReceiptView | Refu
   const { at, by, title, reason = title, lines, login, legs, box, job } = found.row;
   const vat = found.row.vat ?? deps.books.correctedVat(found.row.id)[0];
   const refund = job && refundRowOf(deps, chargeIdOf({ ...found.row, job }));
-  const issuer = deps.accounting.ask({ name: "issuer", box, at });
+  const issuer = deps.accounting.query({ name: "issuer", box, at });
   const owed = own.amount < 0 ? Math.min(-own.amount, -(own.balance ?? 0)) : 0;
   const uncovered = -(legs.find(({ account }) => account === suspense)?.amount ?? 0);
   return {

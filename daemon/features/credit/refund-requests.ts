@@ -21,7 +21,7 @@ export const myView = (
 
 /** A request for a refund with its user. undefined: the caller may not see that user. */
 export function requestView(deps: Core, request: RefundRequest): RefundRequestView | undefined {
-  const user = deps.accounting.ask({ name: "user", id: request.user });
+  const user = deps.accounting.query({ name: "user", id: request.user });
   return user && { ...myView(deps, request), login: user.login, name: user.name };
 }
 
@@ -32,7 +32,7 @@ export function planDecision(
   body: { readonly pages?: number; readonly amount?: Money },
 ) {
   const request = deps.accounting
-    .ask({ name: "refund-requests" })
+    .query({ name: "refund-requests" })
     .find((each) => each.reservation === reservation);
   const before = request && requestView(deps, request);
   if (!request || !before) return undefined;
@@ -62,7 +62,7 @@ export async function requestRefund(
   const pages = Math.min(wish.pages ?? printed, printed);
   const amount = priceOfPages(charge, charge.whole, pages);
   const request = { reservation: charge.id, job: job.job, pages, printed, amount, reason: wish.reason };
-  return deps.accounting.propose({ name: "request-refund", by, user, request });
+  return deps.accounting.execute({ name: "request-refund", by, user, request });
 }
 
 /** Grants a request in whole or in part, or refuses it. */
@@ -75,7 +75,7 @@ export async function decideRefund(
   const plan = planDecision(deps, reservation, body);
   if (!plan) return refuse("no-such-thing", { kind: "refund request", name: reservation });
   const { request, before, charge, pages, amount } = plan;
-  const decided = await deps.accounting.propose({
+  const decided = await deps.accounting.execute({
     name: "decide-refund",
     by,
     user: request.user,

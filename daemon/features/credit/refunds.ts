@@ -119,7 +119,7 @@ export async function refundJob(
     reason,
     ...size,
   } as const;
-  const outcome = await deps.accounting.propose(command);
+  const outcome = await deps.accounting.execute(command);
   if (isRefusal(outcome))
     return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
   return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };

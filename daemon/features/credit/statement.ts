@@ -31,7 +31,7 @@ export const statementRows = (
 
 /** Name of an actor as people read it: a box has one beside its id. */
 export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>
-  accounting.ask({ name: "box", id: by as BoxId })?.name ?? by;
+  accounting.query({ name: "box", id: by as BoxId })?.name ?? by;
 
 /** A charge, and what was given back of it, are known by what was printed; what never came out went back with the charge alone. */
 export function ofJob(

@@ -15,7 +15,7 @@ import type { Log } from "../../runtime/log.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 interface ListPinsParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret">;
   readonly clock: Pick<Clock, "sleep">;
   readonly log: Log;
@@ -98,13 +98,13 @@ export class ListPins {
       .split("\n")
       .flatMap(lineOf<GivenPin>);
     for (const { user: id, mark } of given) {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       if (user?.pin === undefined) continue;
       const isTheirs = markOf(user) === mark;
       taken.set(
         id,
         isTheirs &&
-          !isRefusal(await accounting.propose({ name: "change-user", by, user: id, change: { pin: "" } })),
+          !isRefusal(await accounting.execute({ name: "change-user", by, user: id, change: { pin: "" } })),
       );
     }
     await rm(this.#givenFile(from), { force: true });
@@ -149,7 +149,7 @@ export class ListPins {
   async #set({ user: id, pin: sealed, from }: WaitingPin): Promise<boolean> {
     const { accounting, secrets } = this.#parts;
     const isDue = (): boolean => {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       return user !== undefined && !user.closed && user.pin === undefined;
     };
     const pin = secrets.unseal(sealed);
@@ -163,7 +163,7 @@ export class ListPins {
           this.#givenFile(from),
           `${JSON.stringify({ user: id, mark: markOf({ pin: hash }) })}\n`,
         );
-      await accounting.propose({ name: "change-user", by: this.#by, user: id, change: { pin: hash } });
+      await accounting.execute({ name: "change-user", by: this.#by, user: id, change: { pin: hash } });
       return true;
     } catch (error) {
       if (isFault(error, "overloaded")) return false;

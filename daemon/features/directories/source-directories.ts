@@ -8,7 +8,7 @@ import { directoryOptions } from "./sources/directory-options.ts";
 import { isSourceProblem } from "./sources/source-problem.ts";
 
 interface Parts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "unseal">;
   readonly clock: Clock;
   readonly log: Log;
@@ -26,7 +26,7 @@ export const sourceDirectories = ({ accounting, secrets, clock, log }: Parts): P
     async check({ sources = [] }, password) {
       let found: "none" | "wrong" | "away" = "none";
       for (const { name, id } of sources) {
-        const source = accounting.ask({ name: "source", source: name });
+        const source = accounting.query({ name: "source", source: name });
         const options = source?.kind === "directory" ? directoryOptions.safeParse(source.options) : undefined;
         if (!options?.success) continue;
         if (isSilent(name)) {

@@ -20,7 +20,7 @@ const mostNames = 100;
 const mostRefused = 1_000;
 
 export function sourceView(deps: DirectoriesContext, source: Source, language: Language): SourceView {
-  const run = deps.accounting.ask({ name: "run", source: source.name });
+  const run = deps.accounting.query({ name: "run", source: source.name });
   const { name, title, kind, order, domains = [], paused = false, secret, options, version = 1 } = source;
   const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
   const list = kind === "list" ? listOptions.safeParse(options).data : undefined;

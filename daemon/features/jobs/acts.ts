@@ -61,16 +61,16 @@ async function actOnJob(
     case "assign":
       if (to === undefined) return noSuchUser(what.login);
       return nothing(
-        await accounting.propose({ name: "assign-job", by, id, job, user: to, reason: what.reason }),
+        await accounting.execute({ name: "assign-job", by, id, job, user: to, reason: what.reason }),
       );
     case "move":
-      return nothing(await accounting.propose({ name: "move-job", by, id, job, queue: what.queue }));
+      return nothing(await accounting.execute({ name: "move-job", by, id, job, queue: what.queue }));
   }
 }
 
 const nothing = (outcome: object): 0 | Refusal => (isRefusal(outcome) ? outcome : 0);
 
 const jobName = ({ accounting }: Core, id: JobId): string => {
-  const job = accounting.ask({ name: "job", id });
+  const job = accounting.query({ name: "job", id });
   return job?.sender.user === undefined ? String(job?.number ?? id) : job.title || String(job.number);
 };

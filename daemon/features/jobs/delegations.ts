@@ -23,7 +23,7 @@ export function give(
 ): Promise<DelegationsView | Refusal> | Refusal {
   return withUser(deps, to, async (assistant) => {
     const endsAt = endOf(until, deps.zone);
-    const given = await deps.accounting.propose({
+    const given = await deps.accounting.execute({
       name: "set-delegation",
       by,
       user: user.id,
@@ -36,7 +36,7 @@ export function give(
 
 export const end = (deps: Core, user: User, to: string, by: Actor) =>
   withUser(deps, to, (assistant) =>
-    deps.accounting.propose({ name: "remove-delegation", by, user: user.id, to: assistant.id }),
+    deps.accounting.execute({ name: "remove-delegation", by, user: user.id, to: assistant.id }),
   );
 
 /** A day and a half after midnight is the next day. */
@@ -44,11 +44,11 @@ const endOf = (day: string, zone: string): number =>
   beginningOf(dayAt(beginningOf(day, zone) + 36 * 60 * 60_000, zone), zone);
 
 export function delegationsOf(deps: Core, { id }: User): DelegationsView {
-  const all = deps.accounting.ask({ name: "delegations", user: id });
+  const all = deps.accounting.query({ name: "delegations", user: id });
   const views = (of: (delegation: Delegation) => UserId | undefined): DelegationsView["given"] =>
     all.flatMap((delegation) => {
       const other = of(delegation);
-      const user = other && deps.accounting.ask({ name: "user", id: other });
+      const user = other && deps.accounting.query({ name: "user", id: other });
       return user ? [{ login: user.login, name: user.name, until: delegation.endsAt }] : [];
     });
   return {

@@ -36,7 +36,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
   const listeners = await jobListeners({ ...core, ...needs });
   await listeners.open("ipp", listen.ipp, listening);
   if (listen.ipps && tls) await listeners.open("ipps", listen.ipps, listening, tls);
-  await listeners.openOld();
+  await listeners.openLegacy();
   const service: JobsService = {
     certificates,
     addresses,

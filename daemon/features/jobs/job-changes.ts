@@ -27,7 +27,7 @@ export async function changeOwnJob(
   if (isRefusal(changed)) return changed;
   const { asSent: before, ...plain } = changed;
   const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
-  return core.accounting.propose({
+  return core.accounting.execute({
     name: "change-job",
     by,
     job: job.id,
@@ -41,7 +41,7 @@ export async function changeOwnJob(
 export function queueOf({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
   if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
   const queues = accounting
-    .ask({ name: "queues" })
+    .query({ name: "queues" })
     .filter(({ mode, printers }) => mode !== "tracked" && printers.includes(printer));
   const queue =
     queues.find(({ name }) => name === job.queue) ?? queues.find(({ mode }) => mode === "pull") ?? queues[0];

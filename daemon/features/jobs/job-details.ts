@@ -20,7 +20,7 @@ export async function describeJob(deps: JobsContext, ref: JobRef, language: Lang
     return { ...jobView(deps, job, language, printer), ...(places ? { places } : {}) };
   }
   const id = jobId(deps, ref);
-  const just = id && deps.accounting.ask({ name: "ended-job", id });
+  const just = id && deps.accounting.query({ name: "ended-job", id });
   // The job may have ended after this request arrived, and the refundable part of its charge is in the ledger only.
   if (just) await deps.catchUp();
   const ended = id && deps.books.endedJob(id);

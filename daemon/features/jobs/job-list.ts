@@ -21,7 +21,7 @@ export function listJobs(deps: JobsContext, query: JobsQuery, language: Language
   const whose = owner ? { user: owner.id } : {};
   if (ended || review || state) return endedJobs(deps, query, { ...whose, review: review ?? false });
   const found = deps.accounting
-    .ask({
+    .query({
       name: "jobs",
       ...defined({ held, unclaimed }),
       ...whose,
@@ -39,7 +39,7 @@ type JobColumn = "number" | "title" | "user" | "state" | "queue" | "since";
 
 function liveColumns(deps: Core): ListSource<Job, JobColumn> {
   const login = ({ sender }: Job): string =>
-    (sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: sender.user })?.login) ??
+    (sender.user === undefined ? undefined : deps.accounting.query({ name: "user", id: sender.user })?.login) ??
     sender.named;
   const title = (job: Job): string => (isUnowned(job) ? "" : job.title);
   return {

@@ -22,10 +22,10 @@ export function printersForJob(
   language: Language,
   conditions: readonly PrinterCondition[],
 ): JobPlace[] {
-  const printers = deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
+  const printers = deps.accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
   return printers
     .map((printer): JobPlace => {
-      const quote = deps.accounting.ask({ name: "quote", job: job.id, printer });
+      const quote = deps.accounting.query({ name: "quote", job: job.id, printer });
       const state = stateOf(conditions, printer);
       const named = { printer, ...titleOf(deps, printer) };
       return isRefusal(quote)
@@ -57,7 +57,7 @@ function inBlack(
 ): Pick<JobPlace, "inBlack"> {
   const black =
     isOnlyColor(refusal) &&
-    accounting.ask({ name: "quote", job: job.id, printer, ticket: { ...job.ticket, color: "monochrome" } });
+    accounting.query({ name: "quote", job: job.id, printer, ticket: { ...job.ticket, color: "monochrome" } });
   return !black || isRefusal(black) ? {} : { inBlack: black.total };
 }
 
@@ -70,7 +70,7 @@ function ruledAt(
 ): Pick<JobPlace, "ruled" | "ruledActivity" | "keepsColor" | "cheaper"> {
   if (!ruled) return {};
   const { becomes, suggested, activity } = ruled;
-  const there = suggested && accounting.ask({ name: "quote", job: job.id, printer: suggested });
+  const there = suggested && accounting.query({ name: "quote", job: job.id, printer: suggested });
   return {
     ...(becomes.length === 0 ? {} : { ruled: [...becomes] }),
     ...(activity === undefined ? {} : { ruledActivity: activity }),
@@ -101,7 +101,7 @@ function otherwise(
   language: Language,
 ): Pick<JobPlace, "otherwise"> {
   const facts = job.document?.facts;
-  const able = accounting.ask({ name: "printer", printer })?.capabilities;
+  const able = accounting.query({ name: "printer", printer })?.capabilities;
   const left = facts ? omissionsOf(quote, facts, leftOut(job.ticket, facts, able, job.document?.format)) : [];
   return left.length === 0
     ? {}
@@ -118,6 +118,6 @@ export const stateOf = (conditions: readonly PrinterCondition[], printer: Printe
 
 /** Amount that a user's credit lacks of a price, if any. */
 export function missingOf(deps: Core, user: UserId | undefined, total: Money): { missing?: number } {
-  const userCredit = user === undefined ? undefined : deps.accounting.ask({ name: "user-credit", user });
+  const userCredit = user === undefined ? undefined : deps.accounting.query({ name: "user-credit", user });
   return userCredit?.limited && total > userCredit.spendable ? { missing: total - userCredit.spendable } : {};
 }

@@ -18,7 +18,7 @@ export function quoteJobs(deps: JobsContext, user: UserId, refs: readonly JobRef
     .sort((a, b) => (a.id < b.id ? -1 : 1));
   const conditions = deps.printers.conditions();
   const printers = new Set(
-    jobs.flatMap((job) => deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? []),
+    jobs.flatMap((job) => deps.accounting.query({ name: "queue", queue: job.queue })?.printers ?? []),
   );
   return [...printers]
     .map((printer) => {
@@ -44,7 +44,7 @@ export function quoteJobs(deps: JobsContext, user: UserId, refs: readonly JobRef
 /** Leaves out the jobs that the printer refuses. A single job also gets the lines of its price. */
 function quoteAtPrinter({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
   return jobs.flatMap((job) => {
-    const quote = accounting.ask({ name: "quote", job: job.id, printer });
+    const quote = accounting.query({ name: "quote", job: job.id, printer });
     if (isRefusal(quote)) return [];
     return {
       id: job.id,

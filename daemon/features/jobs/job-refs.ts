@@ -22,7 +22,7 @@ const nameOf = (ref: JobRef): string =>
 /** Name of another box, beside a number that is that box's. */
 export function boxOf({ accounting, box }: Core, spoolBox: BoxId): { box?: string } {
   if (spoolBox === box) return {};
-  const boxes = accounting.ask({ name: "boxes" });
+  const boxes = accounting.query({ name: "boxes" });
   const other = boxes.find(({ id }) => id === spoolBox);
   return { box: other ? labelOf(other, boxes) : endOf(spoolBox) };
 }
@@ -38,17 +38,17 @@ function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]):
 /** Finds a job that has not ended, by its id or by its number at a box. */
 export function liveJob(deps: Core, ref: JobRef): Job | undefined {
   const { accounting } = deps;
-  if ("id" in ref) return accounting.ask({ name: "job", id: ref.id });
+  if ("id" in ref) return accounting.query({ name: "job", id: ref.id });
   const box = countingBox(deps, ref.box);
-  if (box === deps.box) return accounting.ask({ name: "job-by-number", number: ref.number });
+  if (box === deps.box) return accounting.query({ name: "job-by-number", number: ref.number });
   return accounting
-    .ask({ name: "jobs" })
+    .query({ name: "jobs" })
     .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
 }
 
 function countingBox({ accounting, box }: Core, label: string | undefined): BoxId | undefined {
   if (label === undefined) return box;
-  const boxes = accounting.ask({ name: "boxes" });
+  const boxes = accounting.query({ name: "boxes" });
   return boxes.find((each) => labelOf(each, boxes) === label)?.id;
 }
 
@@ -63,7 +63,7 @@ export function jobId(deps: Core, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
   const just =
     countingBox(deps, ref.box) === deps.box
-      ? deps.accounting.ask({ name: "ended-job", number: ref.number })
+      ? deps.accounting.query({ name: "ended-job", number: ref.number })
       : undefined;
   return liveJob(deps, ref)?.id ?? just?.job.id ?? endedByNumber(deps, ref)[0]?.job;
 }

@@ -19,7 +19,7 @@ export async function stopJob(
   language: Language,
 ): Promise<StoppedView | Refusal> {
   // Outside the scope of who asks.
-  if (!deps.accounting.ask({ name: "job", id: request.job })) return refuse("job-not-found");
+  if (!deps.accounting.query({ name: "job", id: request.job })) return refuse("job-not-found");
   const stopped = await deps.stops.stop(request);
   if (isRefusal(stopped)) return stopped;
   const { printer, settled, deleted = false } = stopped;
@@ -51,7 +51,7 @@ export async function deleteSoon(
   language: Language,
 ): Promise<StoppedView | Refusal> {
   const { job: id, by } = deletion;
-  const job = deps.accounting.ask({ name: "job", id });
+  const job = deps.accounting.query({ name: "job", id });
   // Deleting an unclaimed job may be refused, and the caller must hear that at once.
   const isAtOnce =
     undoS === undefined ||
@@ -88,7 +88,7 @@ async function markDeletion(
   ms: number,
 ): Promise<Job | Refusal | undefined> {
   try {
-    return await accounting.propose({ name: "delete-later", job, ms, by });
+    return await accounting.execute({ name: "delete-later", job, ms, by });
   } catch (error) {
     log.warn("the other boxes do not know of a deletion that can be undone", { job, error });
     return undefined;
@@ -97,7 +97,7 @@ async function markDeletion(
 
 /** Says whether the deletion was undone at another box. */
 function isKept({ accounting }: JobsContext, id: JobId): boolean {
-  const job = accounting.ask({ name: "job", id });
+  const job = accounting.query({ name: "job", id });
   return job !== undefined && isHeld(job) && job.leaving === undefined;
 }
 
@@ -131,7 +131,7 @@ async function deleteNow(deps: JobsContext, deletion: Deletion, language: Langua
 /** Takes back a deletion that has not begun. A waiting job without one is kept already. */
 export async function keepJob(deps: JobsContext, id: JobId, by: Actor): Promise<Job | Refusal> {
   const { accounting, deletions, clock } = deps;
-  const job = accounting.ask({ name: "job", id });
+  const job = accounting.query({ name: "job", id });
   if (!job) return refuse("job-not-found");
   const isUndone = deletions.undo(id, by);
   if (!isUndone && (!isHeld(job) || deletions.has(id))) return refuse("job-not-possible");
@@ -153,5 +153,5 @@ export async function deleteJob(
     // The job may have ended, or been held again, before the stop reached it.
     if (!isRefusal(stopped) || stopped.refused !== "job-not-printing") return stopped;
   }
-  return deps.accounting.propose({ name: "cancel-job", ...request, reason });
+  return deps.accounting.execute({ name: "cancel-job", ...request, reason });
 }

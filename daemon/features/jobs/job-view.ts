@@ -20,7 +20,7 @@ import type { JobFieldView } from "./routes/job-fields.ts";
 
 /** Names the box that prints a job in place of the one that has its document: only that box knows how it goes. */
 function atSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
-  const settler = job.reservation && accounting.ask({ name: "reservation", id: job.reservation })?.settler;
+  const settler = job.reservation && accounting.query({ name: "reservation", id: job.reservation })?.settler;
   return settler ? { ...job, spoolBox: settler } : job;
 }
 
@@ -34,7 +34,7 @@ export function jobView(
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
   const quote =
-    held && job.document?.facts ? deps.accounting.ask({ name: "quote", job: job.id, ...at }) : undefined;
+    held && job.document?.facts ? deps.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
   const away = deps.away(held ? job : atSettler(deps, job));
   const refusal = job.document?.problem ? refuse(job.document.problem) : isRefusal(quote) ? quote : undefined;
   return {
@@ -147,9 +147,9 @@ function endedBy(
 
 function described(deps: Core, job: Job): Omit<JobView, "held"> {
   const owner =
-    job.sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: job.sender.user });
+    job.sender.user === undefined ? undefined : deps.accounting.query({ name: "user", id: job.sender.user });
   const { document } = job;
-  const copyOn = job.copy && deps.accounting.ask({ name: "box", id: job.copy })?.name;
+  const copyOn = job.copy && deps.accounting.query({ name: "box", id: job.copy })?.name;
   return {
     id: job.id,
     number: job.number,

@@ -55,20 +55,20 @@ export async function printMail(
   const proof = scanner ? "proven" : await proved();
   if (proof === "unknown") return "later";
   const by = { kind: "box", name: deps.box } as const;
-  const claimed = await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id });
+  const claimed = await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id });
   if (!("state" in claimed)) return "later";
   if (claimed.state !== "mine") return claimed.state === "over" ? "done" : "later";
   if (scanner) {
     const outcome = await takeMailedScans(deps, mail, scanner);
     if (outcome === "done")
-      await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
+      await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
     return outcome;
   }
-  const user = deps.accounting.ask({ name: "user-by-email", email: mail.from });
+  const user = deps.accounting.query({ name: "user-by-email", email: mail.from });
   const strength = proof === "proven" ? "proven" : "named";
   const taken =
     user && !user.closed ? await take(deps, mail, { user, strength, address: origin?.address ?? "" }) : [];
-  await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
+  await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
   // An answer to a forged address would reach a person who sent nothing.
   if (user || strength === "proven")
     void answer(deps, mail, { user, strength, taken }).catch((error: unknown) =>
@@ -88,7 +88,7 @@ async function take(
   { documents, subject }: ReceivedMail,
   { user, strength, address }: MailSender,
 ): Promise<TakenDocument[]> {
-  const queue = deps.accounting.ask({ name: "default-queue" });
+  const queue = deps.accounting.query({ name: "default-queue" });
   const taken: TakenDocument[] = [];
   for (const { title: named, declared, content } of documents.slice(0, mostDocuments)) {
     const title = named || subject || say(deps.config.language, "portal.untitled");
@@ -164,7 +164,7 @@ async function lineOf(
       sentence: sentence(language, outcome, deps.currency),
     });
   const until = deps.clock.monotonic() + countedMs;
-  const jobNow = () => deps.accounting.ask({ name: "job", id: outcome });
+  const jobNow = () => deps.accounting.query({ name: "job", id: outcome });
   for (let job = jobNow(); job; job = jobNow()) {
     const { facts, problem } = job.document ?? {};
     if (problem !== undefined)

@@ -13,9 +13,9 @@ export function queueFor(
   name: QueueName | undefined,
 ): Queue | undefined {
   if (me.visit !== undefined) return visits.queue;
-  return accounting.ask(name === undefined ? { name: "default-queue" } : { name: "queue", queue: name });
+  return accounting.query(name === undefined ? { name: "default-queue" } : { name: "queue", queue: name });
 }
 
 /** A person without an account may have only a few documents waiting. */
 export const hasReachedVisitLimit = ({ accounting }: Core, me: User): boolean =>
-  me.visit !== undefined && accounting.ask({ name: "jobs", user: me.id }).length >= mostVisitDocuments;
+  me.visit !== undefined && accounting.query({ name: "jobs", user: me.id }).length >= mostVisitDocuments;

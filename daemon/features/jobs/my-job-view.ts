@@ -56,25 +56,25 @@ export function myJobView(
 const mostChoices = 50;
 
 function extrasOf({ accounting }: Core): Pick<MyJobView, "extras"> {
-  const fields = accounting.ask({ name: "job-fields" });
+  const fields = accounting.query({ name: "job-fields" });
   return fields.length === 0 ? {} : { extras: fields.map(fieldView) };
 }
 
 /** Questions to its owner: for which of several activities, required fields, and what a rule wants to be confirmed. */
 function askedOf({ accounting }: Core, job: Job): Pick<MyJobView, "asked"> {
-  const user = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
+  const user = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
   const isAsked = user && user.asksActivity === true && hasChoice(user);
   const own = isAsked
-    ? accounting.ask({ name: "activities-of", user: user.id, search: job.activity ?? "", limit: 1 })
+    ? accounting.query({ name: "activities-of", user: user.id, search: job.activity ?? "", limit: 1 })
         .activities
     : [];
   const isOpen = isAsked && (job.activity === undefined || own[0]?.name !== job.activity);
-  const quote = job.agreed ? undefined : accounting.ask({ name: "quote", job: job.id });
+  const quote = job.agreed ? undefined : accounting.query({ name: "quote", job: job.id });
   const agree = quote && !isRefusal(quote) ? quote.ruled?.asks : undefined;
-  const lacks = lacking(accounting.ask({ name: "job-fields" }), job.fields) !== undefined;
+  const lacks = lacking(accounting.query({ name: "job-fields" }), job.fields) !== undefined;
   if (!isOpen && !lacks && agree === undefined) return {};
   const activities = isOpen
-    ? accounting.ask({ name: "activities-of", user: user.id, limit: mostChoices }).activities
+    ? accounting.query({ name: "activities-of", user: user.id, limit: mostChoices }).activities
     : [];
   return {
     asked: {
@@ -87,8 +87,8 @@ function askedOf({ accounting }: Core, job: Job): Pick<MyJobView, "asked"> {
 
 /** Once its time is there: not where a card prints by now, nor what waits for a word of its owner. */
 function goesAlone({ accounting }: Core, job: Job): boolean {
-  const mode = accounting.ask({ name: "queue", queue: job.queue })?.mode;
-  const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
+  const mode = accounting.query({ name: "queue", queue: job.queue })?.mode;
+  const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
   const isAutomatic = mode === "tracked" || (mode === "direct" && owner?.release !== "manual");
   return (
     isAutomatic &&
@@ -103,9 +103,9 @@ function finishingIn(
   { queue, ticket }: Job,
 ): Pick<MyJobView, "finishing" | "finishings"> {
   const { finishing = "none" } = ticket;
-  const printers = accounting.ask({ name: "queue", queue })?.printers ?? [];
+  const printers = accounting.query({ name: "queue", queue })?.printers ?? [];
   const able = finishingsOf(
-    printers.map((printer) => accounting.ask({ name: "printer", printer })?.capabilities),
+    printers.map((printer) => accounting.query({ name: "printer", printer })?.capabilities),
   );
   return { finishing, finishings: finishings.filter((each) => each === finishing || able.includes(each)) };
 }
@@ -113,10 +113,10 @@ function finishingIn(
 function paperIn({ accounting }: Core, { queue, ticket }: Job): Pick<MyJobView, "paper" | "papers"> {
   const size = mediaSize(ticket.media);
   const paper = size === undefined ? "own" : size in chosenPapers ? (size as ChosenPaper) : "other";
-  const printers = accounting.ask({ name: "queue", queue })?.printers ?? [];
+  const printers = accounting.query({ name: "queue", queue })?.printers ?? [];
   const there = new Set(
     printers
-      .flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities?.media ?? [])
+      .flatMap((printer) => accounting.query({ name: "printer", printer })?.capabilities?.media ?? [])
       .map((media) => mediaSize(media)),
   );
   const able = (Object.keys(chosenPapers) as ChosenPaper[]).filter(

@@ -13,8 +13,8 @@ import type { OptionChoiceView } from "../printers/routes.ts";
 import type { Core } from "../../core.ts";
 
 function printersOf({ accounting }: Pick<Core, "accounting">, job: Job): readonly Capabilities[] {
-  const names = accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
-  return names.flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities ?? []);
+  const names = accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
+  return names.flatMap((printer) => accounting.query({ name: "printer", printer })?.capabilities ?? []);
 }
 
 /** Lists the options that the printers of a job's queue have, with the job's values. */

@@ -28,10 +28,10 @@ export async function chooseActivity(
   activity: string,
   by: Actor,
 ): Promise<Refusal | undefined> {
-  const job = accounting.ask({ name: "job", id });
-  const owner = job?.sender.user && accounting.ask({ name: "user", id: job.sender.user });
+  const job = accounting.query({ name: "job", id });
+  const owner = job?.sender.user && accounting.query({ name: "user", id: job.sender.user });
   if (owner?.activities?.length) {
-    const [found] = accounting.ask({
+    const [found] = accounting.query({
       name: "activities-of",
       user: owner.id,
       search: activity,
@@ -40,7 +40,7 @@ export async function chooseActivity(
     if (found?.name !== activity) return refuse("no-such-thing", { kind: "activity", name: activity });
   }
   if (job && isHeld(job) && job.activity !== activity)
-    await accounting.propose({ name: "change-job", by, job: id, activity });
+    await accounting.execute({ name: "change-job", by, job: id, activity });
   return undefined;
 }
 
@@ -58,13 +58,13 @@ export const isNear = (
 const isShared = ({ accounting }: Core, me: User, job: Job): boolean =>
   isShareable(job) &&
   accounting
-    .ask({ name: "delegations", user: me.id })
+    .query({ name: "delegations", user: me.id })
     .some(({ from, to }) => from === job.sender.user && to === me.id);
 
 /** Finds a job that the user owns or may release for its owner. It may have ended since, if the request is a repeat. */
 export function findReleasableJob(core: Core, me: User, ref: JobRef): Job | undefined {
   const live = liveJob(core, ref);
   const endedId = live ? undefined : jobId(core, ref);
-  const job = live ?? (endedId && core.accounting.ask({ name: "ended-job", id: endedId })?.job);
+  const job = live ?? (endedId && core.accounting.query({ name: "ended-job", id: endedId })?.job);
   return job && (job.sender.user === me.id || isShared(core, me, job)) ? job : undefined;
 }

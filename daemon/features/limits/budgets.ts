@@ -11,7 +11,7 @@ const mostLines = 20;
 /** A head sees the budgets of their departments; activities belong to no department. */
 function seenBy({ accounting }: Core, me: User | undefined) {
   const headed = accounting
-    .ask({ name: "units", kind: "department" })
+    .query({ name: "units", kind: "department" })
     .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
   const reach = me ? reachOf(me, "reports.see", headed) : "everywhere";
   return ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
@@ -27,11 +27,11 @@ export function listBudgets(
 ): HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> {
   const { accounting } = deps;
   const isSeen = seenBy(deps, me);
-  const owners = accounting.ask({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
+  const owners = accounting.query({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
   const lines = owners.flatMap((owner) => {
     const kind = owner.kind as "department" | "activity";
-    const title = accounting.ask({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
-    return linesOf(deps, accounting.ask({ name: "quota-lines", owner })).map((line) => ({
+    const title = accounting.query({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
+    return linesOf(deps, accounting.query({ name: "quota-lines", owner })).map((line) => ({
       ...line,
       title,
     }));

@@ -16,10 +16,10 @@ export function withOwner<A>(
 
 /** A site's own midnight counts for its people. */
 export function zoneOf({ accounting, zone }: Core, { kind, name }: QuotaOwner): string {
-  const site = kind === "user" ? accounting.ask({ name: "user", id: name as UserId })?.site : undefined;
+  const site = kind === "user" ? accounting.query({ name: "user", id: name as UserId })?.site : undefined;
   return (
     (site === undefined
       ? undefined
-      : accounting.ask({ name: "unit", kind: "site", unit: site })?.unit.zone) ?? zone
+      : accounting.query({ name: "unit", kind: "site", unit: site })?.unit.zone) ?? zone
   );
 }

@@ -23,7 +23,7 @@ export function mailRules(deps: Core): () => void {
       told.has(fact.job.reservation)
     )
       return;
-    const reservation = accounting.ask({ name: "reservation", id: fact.job.reservation });
+    const reservation = accounting.query({ name: "reservation", id: fact.job.reservation });
     if (reservation?.settler !== box || !reservation.quote.ruled) return;
     told.add(reservation.id);
     for (const oldest of [...told].slice(0, -mostRemembered)) told.delete(oldest);
@@ -37,9 +37,9 @@ export function mailRules(deps: Core): () => void {
 function mailsFor(deps: Core, job: Job, { quote, printer }: Reservation): Mail[] {
   const { accounting, currency } = deps;
   const applied = new Set(quote.ruled?.rules);
-  const rules = accounting.ask({ name: "rules" })?.rules.filter(({ id }) => applied.has(id)) ?? [];
+  const rules = accounting.query({ name: "rules" })?.rules.filter(({ id }) => applied.has(id)) ?? [];
   const language = languageOf(deps.settings.config.language);
-  const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
+  const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
   const facts = {
     n: quote.impressions,
     name: owner ? owner.name : job.sender.named,

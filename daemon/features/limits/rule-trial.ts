@@ -12,8 +12,8 @@ type TrialAnswer = HandlerAnswer<(typeof ruleRoutes)["POST /api/v1/rules/trial"]
 
 /** Tells which jobs the rule would have affected, and what it would have saved at today's prices. */
 export async function tryRule({ accounting, books, zone, clock }: Core, rule: Rule): Promise<TrialAnswer> {
-  const prices = accounting.ask({ name: "printers" }).flatMap(({ name, price }) => {
-    const profile = accounting.ask({ name: "price", price });
+  const prices = accounting.query({ name: "printers" }).flatMap(({ name, price }) => {
+    const profile = accounting.query({ name: "price", price });
     return profile ? [[name, profile] as const] : [];
   });
   const trial = await books.ruleTrial(

@@ -12,7 +12,7 @@ import type { LimitsContext } from "./service.ts";
 
 const shownOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
   kind,
-  name: kind === "user" ? (accounting.ask({ name: "user", id: name as UserId })?.login ?? name) : name,
+  name: kind === "user" ? (accounting.query({ name: "user", id: name as UserId })?.login ?? name) : name,
 });
 
 export const quotaView = (deps: Core, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
@@ -29,7 +29,7 @@ export const linesOf = (deps: Core, lines: readonly QuotaLine[]): QuotaLineView[
     ...shownOwner(deps, owner),
     ...line,
     aside: aside.map(({ box, amount }) => ({
-      box: deps.accounting.ask({ name: "box", id: box })?.name ?? box,
+      box: deps.accounting.query({ name: "box", id: box })?.name ?? box,
       amount,
     })),
   }));

@@ -45,7 +45,7 @@ const strictly = "max-age=2592000";
 export function addStrictness(app: FastifyInstance, { certificates }: NetworkContext): void {
   app.addHook("onRequest", async (request, reply) => {
     const host = request.headers.host ?? "";
-    if (request.protocol === "https" && !host.includes(":") && certificates.isVouched(host))
+    if (request.protocol === "https" && !host.includes(":") && certificates.hasExternalCertificate(host))
       reply.header("strict-transport-security", strictly);
   });
 }

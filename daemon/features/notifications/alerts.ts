@@ -48,9 +48,9 @@ export class AlertWatch {
     this.#deps = deps;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const { accounting } = this.#deps;
-    if (accounting.ask({ name: "level" }) < levelOfCommand("report-alert")) return;
+    if (accounting.query({ name: "level" }) < levelOfCommand("report-alert")) return;
     const now = await this.#devices();
     for (const state of now) this.#compare(state);
     await this.#send();
@@ -67,7 +67,7 @@ export class AlertWatch {
   /** Devices whose condition is known here. A box that is cut off knows nothing of the others. */
   async #devices(): Promise<readonly DeviceState[]> {
     const { accounting, printers, cluster, cutOff, config } = this.#deps;
-    const own = accounting.ask({ name: "printers" }).flatMap(({ name }) => {
+    const own = accounting.query({ name: "printers" }).flatMap(({ name }) => {
       const alerts = alertsIn(printers.condition(name));
       return alerts ? [{ device: { kind: "printer", name } as const, alerts }] : [];
     });
@@ -112,7 +112,7 @@ export class AlertWatch {
   #recorded(device: AlertDevice): SeenAlert[] {
     const { accounting, box, clock } = this.#deps;
     return accounting
-      .ask({ name: "open-alerts", device })
+      .query({ name: "open-alerts", device })
       .filter(({ boxes }) => boxes.includes(box))
       .map(({ boxes: _boxes, since, ...facts }) => ({
         facts,
@@ -143,7 +143,7 @@ export class AlertWatch {
   async #send(): Promise<void> {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       try {
-        await this.#deps.accounting.propose(next);
+        await this.#deps.accounting.execute(next);
       } catch (error) {
         if (isFault(error)) return;
         throw error;
@@ -168,7 +168,7 @@ export function watchAlerts(deps: NotificationsContext): { stop(): Promise<void>
   let begun: Promise<void> | undefined;
   const look = async (): Promise<void> => {
     await (begun ??= first());
-    await watch.look();
+    await watch.poll();
   };
   const looks = every(lookEveryMs, "alerts", look, deps);
   const beats = every(aliveEveryMs, "alive", alive, deps);

@@ -25,11 +25,11 @@ export async function sendOrdered(deps: NotificationsContext, send = senderWith(
   const { accounting, mailer, log } = deps;
   const now = deps.clock.now();
   const waiting = accounting
-    .ask({ name: "mail-orders" })
+    .query({ name: "mail-orders" })
     .filter((order) => isWaiting(order, now) && (order.kind === "push" || mailer.isSetUp));
   if (waiting.length === 0) return;
   const claim = { name: "claim-mail-orders", by: { kind: "box", name: deps.box } } as const;
-  const claimed = await accounting.propose({ ...claim, ids: waiting.map(({ id }) => id) });
+  const claimed = await accounting.execute({ ...claim, ids: waiting.map(({ id }) => id) });
   const ids = "mine" in claimed ? claimed.mine : [];
   const mine = waiting.filter(({ id }) => ids.includes(id));
   for (const order of mine) {
@@ -38,7 +38,7 @@ export async function sendOrdered(deps: NotificationsContext, send = senderWith(
       if (!(await mailer.send(mail, hash("sha256", `${order.id}\n${mail.to}`, "base64url"))))
         log.error("a mail was not sent: too many wait", { order: order.id });
   }
-  if (mine.length > 0) await accounting.propose({ ...claim, ids, isOver: true });
+  if (mine.length > 0) await accounting.execute({ ...claim, ids, isOver: true });
   // A message on a device is sent at once or not at all: it is on the page.
   for (const order of mine) if (order.kind === "push") await pushOrdered(deps, order, send);
 }
@@ -51,7 +51,7 @@ async function pushOrdered(
   { user: id, message }: MessageOrder,
   send: PushSender,
 ): Promise<void> {
-  const language = languageFor(deps, deps.accounting.ask({ name: "user", id }));
+  const language = languageFor(deps, deps.accounting.query({ name: "user", id }));
   const page = pageOf(message);
   const shown = {
     title: say(language, `portal.notice.${message.event}`),
@@ -59,9 +59,9 @@ async function pushOrdered(
     page,
   };
   const by = { kind: "box", name: deps.box } as const;
-  for (const address of deps.accounting.ask({ name: "push-addresses", user: id }))
+  for (const address of deps.accounting.query({ name: "push-addresses", user: id }))
     if ((await push(deps, address, shown, send)) === "gone")
-      await deps.accounting.propose({ name: "remove-push", by, user: id, endpoint: address.endpoint });
+      await deps.accounting.execute({ name: "remove-push", by, user: id, endpoint: address.endpoint });
 }
 
 /** Page of the portal where a person acts on a message. */
@@ -72,7 +72,7 @@ const sentenceOf = ({ currency, zone }: NotificationsContext, language: Language
 
 async function mailsOf(deps: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
   if (order.kind === "incident") return incidentMails(deps, order);
-  const user = deps.accounting.ask({ name: "user", id: order.user });
+  const user = deps.accounting.query({ name: "user", id: order.user });
   if (!user?.email || user.closed) return [];
   const language = languageFor(deps, user);
   const text = sentenceOf(deps, language, order.message);

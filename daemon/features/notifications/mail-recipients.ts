@@ -19,7 +19,7 @@ export async function peopleWith(
 ): Promise<readonly Reachable[]> {
   const found: Reachable[] = [];
   for (let after: User["id"] | undefined; roles.length > 0; ) {
-    const people = accounting.ask({ name: "users-after", limit: peopleAtOnce, ...defined({ after }) });
+    const people = accounting.query({ name: "users-after", limit: peopleAtOnce, ...defined({ after }) });
     found.push(
       ...people.filter((user): user is Reachable =>
         Boolean(user.email && !user.closed && user.roles?.some((role) => roles.includes(role))),

@@ -47,7 +47,7 @@ export interface ReportOrigin {
 }
 
 interface BookkeeperParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly records: PaymentRecords;
   readonly reportLog: Pick<ReportLog, "append">;
   readonly fetchReport: (
@@ -82,7 +82,7 @@ export class Bookkeeper {
   }
 
   /** Asks the provider for a payment, and records the answer. */
-  async ask(payment: Payment, source: Exclude<ReportSource, "notification"> = "question"): RecordResult {
+  async refreshPayment(payment: Payment, source: Exclude<ReportSource, "notification"> = "question"): RecordResult {
     const report = await this.#parts.fetchReport(payment);
     return isRefusal(report) ? report : this.#record(payment, report, source);
   }
@@ -97,9 +97,9 @@ export class Bookkeeper {
     if (
       payment &&
       payment.contract !== contract &&
-      accounting.ask({ name: "payment-contract", contract: payment.contract })
+      accounting.query({ name: "payment-contract", contract: payment.contract })
     )
-      return this.ask(payment, "prompted");
+      return this.refreshPayment(payment, "prompted");
     if (payment) return this.#record({ ...payment, contract }, { ...report, payment: id }, source);
     if (!isMoney(report)) return undefined;
     const reference = order === id ? {} : { reference: order.slice(0, maxReferenceLength) };
@@ -140,27 +140,27 @@ export class Bookkeeper {
       state: "open",
       ...defined({ reference }),
     };
-    await this.#parts.accounting.propose({ name: "begin-payment", by: this.#by, payment });
+    await this.#parts.accounting.execute({ name: "begin-payment", by: this.#by, payment });
   }
 
   async recordFinding(finding: NewPaymentFinding, source: ReportSource = "question"): RecordResult {
     const { accounting, log } = this.#parts;
-    const before = accounting.ask({ name: "payment-finding", id: finding.id });
+    const before = accounting.query({ name: "payment-finding", id: finding.id });
     const isStale = source === "notification" && (finding.reversed ?? 0) < (before?.reversed ?? 0);
     if (before && (isStale || JSON.stringify({ ...before, ...finding }) === JSON.stringify(before)))
       return undefined;
-    const outcome = await accounting.propose({ name: "record-payment-finding", by: this.#by, finding });
+    const outcome = await accounting.execute({ name: "record-payment-finding", by: this.#by, finding });
     if (isRefusal(outcome)) return outcome;
-    if (!before && accounting.ask({ name: "payment-finding", id: finding.id }))
+    if (!before && accounting.query({ name: "payment-finding", id: finding.id }))
       log.warn("a payment needs checking", { finding: finding.id });
     return undefined;
   }
 
   async withdrawFinding(id: string): Promise<void> {
     const { accounting, reportLog } = this.#parts;
-    if (!accounting.ask({ name: "payment-finding", id })) return;
+    if (!accounting.query({ name: "payment-finding", id })) return;
     await reportLog.append({ withdrawn: id });
-    await accounting.propose({ name: "withdraw-payment-finding", by: this.#by, finding: id });
+    await accounting.execute({ name: "withdraw-payment-finding", by: this.#by, finding: id });
   }
 
   /** Records a finding for a payment that an earlier version left in doubt. */
@@ -170,7 +170,7 @@ export class Bookkeeper {
     if (
       settledAt !== undefined ||
       mode !== "live" ||
-      this.#parts.accounting.ask({ name: "payment-finding", id: findingId(id, kind) })
+      this.#parts.accounting.query({ name: "payment-finding", id: findingId(id, kind) })
     )
       return;
     await this.recordFinding(
@@ -190,7 +190,7 @@ export class Bookkeeper {
     change: Partial<Pick<Payment, "state" | "doubt" | "reported">>,
   ): RecordResult {
     if (payment.state === change.state && payment.doubt === change.doubt) return undefined;
-    const changed = await this.#parts.accounting.propose({
+    const changed = await this.#parts.accounting.execute({
       name: "change-payment",
       by: this.#by,
       payment: payment.id,
@@ -247,7 +247,7 @@ export class Bookkeeper {
     const { id, user, amount } = payment;
     if (payment.state !== "paid") {
       const reason = this.#reasonFor(payment);
-      const credited = await accounting.propose({
+      const credited = await accounting.execute({
         name: "credit-payment",
         by: this.#by,
         id: creditOf(id),
@@ -284,7 +284,7 @@ export class Bookkeeper {
     if (total !== (payment.reversed ?? 0)) {
       const act = reversalOf(id, total, reversalRound(payment, total));
       const reason = this.#reasonFor(payment);
-      const booked = await this.#parts.accounting.propose({
+      const booked = await this.#parts.accounting.execute({
         name: "reverse-payment",
         by: this.#by,
         id: act,
@@ -317,7 +317,7 @@ export class Bookkeeper {
 
   /** This box's copy of the state may lag or be cut off: a notification is done only once the voters have the same total. */
   async #confirmBooked({ id, user }: Payment, total: Money): RecordResult {
-    const outcome = await this.#parts.accounting.propose({
+    const outcome = await this.#parts.accounting.execute({
       name: "reverse-payment",
       by: this.#by,
       payment: id,
@@ -332,7 +332,7 @@ export class Bookkeeper {
   /** The same words at every box: they are part of the act that happens once. */
   #reasonFor({ contract }: Payment): string {
     return (
-      providerNamed(this.#parts.accounting.ask({ name: "payment-contract", contract })?.provider ?? "")
+      providerNamed(this.#parts.accounting.query({ name: "payment-contract", contract })?.provider ?? "")
         ?.title ?? contract
     );
   }

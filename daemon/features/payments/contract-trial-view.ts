@@ -16,7 +16,7 @@ export async function runContractTrial(
   deps: PaymentsContext,
   request: TrialRequest & { readonly language: Language },
 ): Promise<ContractTrialView | Refusal> {
-  const contract = deps.accounting.ask({ name: "payment-contract", contract: request.contract });
+  const contract = deps.accounting.query({ name: "payment-contract", contract: request.contract });
   const currencies = providerNamed(contract?.provider ?? "")?.currencies;
   if (currencies && !currencies.includes(deps.currency))
     return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });

@@ -47,9 +47,9 @@ export async function tryContract(trial: Trial, request: TrialRequest): Promise<
   const { tools, provider, account } = trial;
   const known = await provider.test(tools, account);
   const order = trialOrder(trial, request);
-  const { reference } = await provider.begin(tools, account, order);
+  const { reference } = await provider.createCheckout(tools, account, order);
   const begun = { id: order.payment, reference };
-  const report = await provider.ask(tools, account, begun).catch(async (error: unknown) => {
+  const report = await provider.fetchStatus(tools, account, begun).catch(async (error: unknown) => {
     await endPage(trial, begun);
     throw error;
   });
@@ -68,7 +68,7 @@ function trialOrder({ tools, provider, payment, currency }: Trial, request: Tria
   const { contract, notified, origin = notified ?? fallbackOrigin, language = "en" } = request;
   return {
     payment,
-    amount: money(Math.max(usualAmount, provider.least(currency))),
+    amount: money(Math.max(usualAmount, provider.minAmount(currency))),
     currency,
     purpose: say(language, "payment.purpose"),
     language,
@@ -91,7 +91,7 @@ async function endPage({ tools, provider, account }: Trial, begun: BegunPayment)
   if (!provider.cancel) return { name: "page-left-open" };
   try {
     await provider.cancel(tools, account, begun);
-    const { state } = await provider.ask(tools, account, begun);
+    const { state } = await provider.fetchStatus(tools, account, begun);
     return { name: state === "expired" || state === "canceled" ? "page-ended" : "page-not-ended" };
   } catch {
     // The provider's words are left out, as they may repeat a secret.

@@ -19,7 +19,7 @@ function accountOf(
   { fields }: PaymentProvider,
   typed: Account,
 ): Account {
-  const sealed = accounting.ask({ name: "payment-secrets", contract });
+  const sealed = accounting.query({ name: "payment-secrets", contract });
   return Object.fromEntries(
     fields.map(({ name, secret, options }) => {
       const kept = secret && sealed[name] !== undefined ? secrets.unseal(sealed[name]) : undefined;
@@ -75,7 +75,7 @@ export async function saveContract(
   by: Actor,
 ): Promise<PaymentContract | Refusal> {
   const { fields: typed = {}, provider: chosen, version, ...rest } = body;
-  const before = deps.accounting.ask({ name: "payment-contract", contract: name });
+  const before = deps.accounting.query({ name: "payment-contract", contract: name });
   const of = chosen ?? before?.provider ?? "";
   const provider = providerNamed(of);
   if (!provider)
@@ -88,7 +88,7 @@ export async function saveContract(
   const refused = misfit(provider, account, typed, before !== undefined);
   if (refused) return refused;
   const secrets = secretsIn(deps, provider, typed);
-  return deps.accounting.propose({
+  return deps.accounting.execute({
     name: "set-payment-contract",
     by,
     contract: {
@@ -110,14 +110,14 @@ export async function removeContract(
   contract: ContractName,
   by: Actor,
 ): Promise<Outcome<"remove-payment-contract"> | Refusal> {
-  if (!accounting.ask({ name: "payment-contract", contract }))
+  if (!accounting.query({ name: "payment-contract", contract }))
     return refuse("no-such-thing", { kind: "contract", name: contract });
   // Payments that are open there are asked for with its secrets.
   const isUsed = accounting
-    .ask({ name: "payments-open" })
+    .query({ name: "payments-open" })
     .some(
       (payment) => payment.contract === contract && (payment.state === "open" || payment.state === "pending"),
     );
   if (isUsed) return refuse("still-in-use", { kind: "contract", name: contract });
-  return accounting.propose({ name: "remove-payment-contract", by, contract });
+  return accounting.execute({ name: "remove-payment-contract", by, contract });
 }

@@ -44,7 +44,7 @@ export interface ProviderAccess {
 }
 
 interface HandlerParts extends ProviderAccess {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly records: PaymentRecords;
   readonly bookkeeper: Bookkeeper;
   readonly reportLog: Pick<ReportLog, "append">;
@@ -87,10 +87,10 @@ export class NotificationHandler {
     // The secret may have been replaced since. Asking is safe, whoever sent it.
     const named = paymentNamedIn(notification);
     const payment = named && records.find(named);
-    if (payment && !(await bookkeeper.ask(payment))) return "heard";
+    if (payment && !(await bookkeeper.refreshPayment(payment))) return "heard";
     if (
       !arrival ||
-      arrival.contractStamp === contractStamp(accounting.ask({ name: "payment-contract", contract }))
+      arrival.contractStamp === contractStamp(accounting.query({ name: "payment-contract", contract }))
     )
       return "forged";
     return (await this.#recordFinding("unverified", contract, notification)) ?? "heard";
@@ -143,7 +143,7 @@ export class NotificationHandler {
     const { records, bookkeeper, fetchReport } = this.#parts;
     const known = records.find(reference as PaymentId) ?? records.findByReference(reference);
     if (known?.contract === contract) {
-      const refused = await bookkeeper.ask(known);
+      const refused = await bookkeeper.refreshPayment(known);
       return refused?.refused === "payment-off" ? undefined : refused;
     }
     const report = await fetchReport({ id: reference as PaymentId, contract, reference });
@@ -170,7 +170,7 @@ export class NotificationHandler {
       payment,
       ...defined({ ...texts, user: records.find(payment)?.user }),
     };
-    const isNew = !accounting.ask({ name: "payment-finding", id: finding.id });
+    const isNew = !accounting.query({ name: "payment-finding", id: finding.id });
     const refused = await bookkeeper.recordFinding(finding);
     if (!refused && isNew) await reportLog.append({ contract, finding });
     return refused;

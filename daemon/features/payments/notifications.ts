@@ -21,7 +21,7 @@ import type { Notification } from "./provider.ts";
 import type { LoggedReport, ReportLog } from "./report-log.ts";
 
 interface NotificationParts extends Pick<ProviderAccess, "check"> {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly inbox: NotificationInbox;
   readonly handler: NotificationHandler;
   readonly records: PaymentRecords;
@@ -69,7 +69,7 @@ export class Notifications {
     if (checked === "nothing") return "heard";
     const entry = {
       contract,
-      contractStamp: contractStamp(accounting.ask({ name: "payment-contract", contract })),
+      contractStamp: contractStamp(accounting.query({ name: "payment-contract", contract })),
       ...defined({ checked }),
     };
     if (!(await inbox.keep(entry, notification, checked && "reference" in checked ? secondaryShare : 1)))
@@ -102,7 +102,7 @@ export class Notifications {
   /** After a restore, puts into the inbox again what this box once recorded and the state now lacks. */
   async replayLog(): Promise<void> {
     const { accounting, inbox, reportLog } = this.#parts;
-    const incarnation = accounting.ask({ name: "incarnation" });
+    const incarnation = accounting.query({ name: "incarnation" });
     this.#replayed ??= (await reportLog.readNote<string>("incarnation")) ?? "";
     if (this.#replayed === incarnation) return;
     this.#lost ??= await this.#findLost();
@@ -143,7 +143,7 @@ export class Notifications {
     const { accounting, records, observes } = this.#parts;
     // An observer's word is not believed: it can only name payments that the voters should ask for.
     if (!("report" in entry))
-      return observes() || accounting.ask({ name: "payment-finding", id: entry.finding.id }) !== undefined;
+      return observes() || accounting.query({ name: "payment-finding", id: entry.finding.id }) !== undefined;
     const payment = records.find(paymentIdFor(entry.contract, entry.report.payment), entry.payment?.user);
     if (!payment) return observes() && !entry.payment;
     return (

@@ -71,7 +71,7 @@ export type ActThere = <N extends PaymentAct>(
 ) => Promise<PaymentActs[N][1] | undefined>;
 
 interface Parts extends Pick<FolderParts, "openFolder"> {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal">;
   readonly books: RecordParts["books"];
   readonly box: BoxId;
@@ -142,7 +142,7 @@ export class OnlinePayments {
     this.#there = there;
     const tasks = [
       every(lookEveryMs, "work off payment notifications", () => this.workOff(), this.#parts),
-      every(lookEveryMs, "ask payment providers", () => this.askDue(), this.#parts),
+      every(lookEveryMs, "ask payment providers", () => this.pollDuePayments(), this.#parts),
       every(hourMs, "review payments", () => this.review(), this.#parts),
     ];
     const stop = async (): Promise<void> => {
@@ -155,7 +155,7 @@ export class OnlinePayments {
   /** Contracts by which a person can pay: those of their site, or else those of no site. `trials`: also those that move no money yet. */
   offers({ site }: Pick<User, "site">, trials = false): readonly PaymentContract[] {
     const { accounting, config } = this.#parts;
-    const offered = accounting.ask({ name: "payment-contracts" }).filter(({ provider, mode, offered }) => {
+    const offered = accounting.query({ name: "payment-contracts" }).filter(({ provider, mode, offered }) => {
       const known = providerNamed(provider);
       return (
         known &&
@@ -199,7 +199,7 @@ export class OnlinePayments {
   }
 
   /** Asks for each payment whose time has come. */
-  async askDue(): Promise<void> {
+  async pollDuePayments(): Promise<void> {
     const { accounting, clock, box } = this.#parts;
     if (this.#observes()) return;
     const now = clock.now();
@@ -212,7 +212,7 @@ export class OnlinePayments {
       const waitingSince = this.#waitingSince.get(payment.user);
       return paused >= paymentPauseMs(payment, now, { waitingSince, elsewhere: payment.box !== box });
     };
-    const due = accounting.ask({ name: "payments-open" }).filter(isDue);
+    const due = accounting.query({ name: "payments-open" }).filter(isDue);
     for (const { id } of due) this.#askedAt.set(id, now);
     // Payments without a page can end in one way only.
     for (const payment of due)
@@ -226,7 +226,7 @@ export class OnlinePayments {
     const { accounting, clock } = this.#parts;
     await this.#reportLog.trim();
     if (this.#observes()) return;
-    const uncredited = accounting.ask({ name: "payments-open" });
+    const uncredited = accounting.query({ name: "payments-open" });
     const ids = new Set<string>(uncredited.map(({ id }) => id));
     for (const id of this.#askedAt.keys()) if (!ids.has(id)) this.#askedAt.delete(id);
     for (const payment of uncredited)
@@ -238,7 +238,7 @@ export class OnlinePayments {
       reportLog: this.#reportLog,
       // A provider that signs nothing reports no reversals either.
       isReviewable: ({ contract }) =>
-        providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.proof ===
+        providerNamed(accounting.query({ name: "payment-contract", contract })?.provider ?? "")?.proof ===
         "signature",
       isStopped: () => this.#isStopped,
     });
@@ -254,7 +254,7 @@ export class OnlinePayments {
     ask: async ({ payment: id, user }) => {
       const payment = this.records.find(id, user);
       if (!payment) return refuse("no-such-thing", { kind: "payment", name: id });
-      return (await this.#bookkeeper.ask(payment)) ?? { done: true };
+      return (await this.#bookkeeper.refreshPayment(payment)) ?? { done: true };
     },
     test: async (request) => {
       const { clock, random, config } = this.#parts;
@@ -275,17 +275,17 @@ export class OnlinePayments {
   };
 
   #observes = (): boolean =>
-    this.#parts.accounting.ask({ name: "box", id: this.#parts.box })?.role === "observer";
+    this.#parts.accounting.query({ name: "box", id: this.#parts.box })?.role === "observer";
 
   /** Time since a payment was asked for, as far as this box knows. */
   #pausedFor = ({ id, at }: Payment, now: number): number => Math.abs(now - (this.#askedAt.get(id) ?? at));
 
   #open(name: ContractName): OpenContract | Refusal {
     const { accounting, secrets } = this.#parts;
-    const contract = accounting.ask({ name: "payment-contract", contract: name });
+    const contract = accounting.query({ name: "payment-contract", contract: name });
     const provider = contract && providerNamed(contract.provider);
     if (!contract || !provider) return refuse("payment-off");
-    const sealed = Object.entries(accounting.ask({ name: "payment-secrets", contract: name }));
+    const sealed = Object.entries(accounting.query({ name: "payment-secrets", contract: name }));
     return {
       contract,
       provider,
@@ -306,19 +306,19 @@ export class OnlinePayments {
     language,
   }: PaymentStart): PaymentOutcome<"begin"> {
     const { accounting, clock, random, config, box } = this.#parts;
-    const user = accounting.ask({ name: "user", id });
+    const user = accounting.query({ name: "user", id });
     const known = this.#open(name);
     if (isRefusal(known)) return known;
     if (!user) return refuse("no-such-thing", { kind: "user", name: id });
     const { contract, provider } = known;
-    const least = provider.least(config.currency);
+    const least = provider.minAmount(config.currency);
     if (amount < least) return refuse("payment-least", { total: least });
     const step = provider.step(config.currency, contract.mode);
     if (amount % step !== 0)
       return refuse("bad-input", { field: "amount", detail: "multiple-money", total: step });
     const now = clock.now();
     const open = accounting
-      .ask({ name: "payments-open" })
+      .query({ name: "payments-open" })
       .filter(({ user: of, state, until }) => of === id && state === "open" && now < until);
     // Pressed again, the button leads to the same page, which takes the money once.
     const same = open.find(
@@ -337,7 +337,7 @@ export class OnlinePayments {
       at: now,
       until,
     };
-    const begun = await accounting.propose({
+    const begun = await accounting.execute({
       name: "begin-payment",
       by,
       payment: { ...payment, mode: contract.mode, state: "open" },
@@ -362,9 +362,9 @@ export class OnlinePayments {
     const { accounting } = this.#parts;
     const { contract, provider, account } = known;
     try {
-      const page = await provider.begin(this.#tools, account, order);
+      const page = await provider.createCheckout(this.#tools, account, order);
       this.#failures.delete(contract.name);
-      const changed = await accounting.propose({
+      const changed = await accounting.execute({
         name: "change-payment",
         by,
         payment: order.payment,
@@ -372,7 +372,7 @@ export class OnlinePayments {
       });
       return isRefusal(changed) ? changed : { payment: order.payment, page: page.page };
     } catch (error) {
-      await accounting.propose({
+      await accounting.execute({
         name: "change-payment",
         by,
         payment: order.payment,
@@ -388,7 +388,7 @@ export class OnlinePayments {
   }
 
   async #askUncredited(payment: Payment): Promise<void> {
-    const refused = await this.#bookkeeper.ask(payment);
+    const refused = await this.#bookkeeper.refreshPayment(payment);
     if (!refused || payment.endedAt !== undefined || this.#parts.clock.now() - payment.until < unansweredMs)
       return;
     if (isProviderFailure(refused) || refused.refused === "payment-off")
@@ -407,7 +407,7 @@ export class OnlinePayments {
         provider.fetchSubject?.(this.#tools, account, subject),
       ),
     fetchReport: ({ id, contract, reference = "" }) =>
-      this.#call(contract, ({ provider, account }) => provider.ask(this.#tools, account, { id, reference })),
+      this.#call(contract, ({ provider, account }) => provider.fetchStatus(this.#tools, account, { id, reference })),
   };
 
   /** Calls a contract's provider, and turns its failure into a refusal. */

@@ -36,7 +36,7 @@ async function compareWithPayments(
   const users = new Map([...named.values(), ...others].map(({ id, user }) => [id as string, user]));
   return compareStatement(lines, [...credited, ...others], deps.zone).map((difference) => {
     const user = users.get(difference.payment);
-    const login = user && deps.accounting.ask({ name: "user", id: user })?.login;
+    const login = user && deps.accounting.query({ name: "user", id: user })?.login;
     return { ...difference, ...(login ? { login } : {}) };
   });
 }
@@ -50,7 +50,7 @@ async function findNamed(
   const { accounting, payments, clock } = deps;
   // Older rows name no contract, and a contract may have been entered again under another name.
   const isOurs = ({ contract: own }: Payment): boolean =>
-    own === contract || own === noContract || !accounting.ask({ name: "payment-contract", contract: own });
+    own === contract || own === noContract || !accounting.query({ name: "payment-contract", contract: own });
   const named = new Map<string, Payment>();
   let questions = 0;
   for (const [place, line] of lines.entries()) {
@@ -92,7 +92,7 @@ export async function compareStatementFile(
   language: Language,
 ): Promise<StatementComparison | Refusal> {
   const { accounting, clock, currency, payments } = deps;
-  if (!accounting.ask({ name: "payment-contract", contract }))
+  if (!accounting.query({ name: "payment-contract", contract }))
     return refuse("no-such-thing", { kind: "contract", name: contract });
   const rows = await readSheetApart(document, clock);
   if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });

@@ -15,7 +15,7 @@ import type { Payment, PaymentState } from "../../domain/payment.ts";
 import { providerNamed } from "./registry.ts";
 
 export interface RecordParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly books: Pick<Books, "findCommand" | "paymentIds" | "countPayments">;
 }
 
@@ -48,7 +48,7 @@ export class PaymentRecords {
     const { accounting, books } = this.#parts;
     const readRows = (act: CommandId): readonly Row[] => books.findCommand(act);
     const booked = readBookedPayment(id, readRows);
-    const stored = accounting.ask({ name: "payment", id, ...defined({ user: booked?.user ?? user }) });
+    const stored = accounting.query({ name: "payment", id, ...defined({ user: booked?.user ?? user }) });
     const payment = stored ? completePayment(id, stored, readRows) : booked;
     return payment?.contract === noContract ? { ...payment, contract: this.#inferContract(id) } : payment;
   }
@@ -59,7 +59,7 @@ export class PaymentRecords {
     const [id] = books.paymentIds({ reference, limit: 1 });
     return id
       ? this.find(id)
-      : accounting.ask({ name: "payments-open" }).find((payment) => payment.reference === reference);
+      : accounting.query({ name: "payments-open" }).find((payment) => payment.reference === reference);
   }
 
   /** Finds a payment by either id, as a person typed it. Older rows hold no reference: it is searched for in the whole store last. */
@@ -68,7 +68,7 @@ export class PaymentRecords {
     return (
       found ??
       this.#parts.accounting
-        .ask({ name: "payments" })
+        .query({ name: "payments" })
         .find(({ id, reference }) => id === text || reference === text)
     );
   }
@@ -76,7 +76,7 @@ export class PaymentRecords {
   list({ state, before, limit }: PaymentListQuery): PaymentList {
     const { accounting, books } = this.#parts;
     const uncredited = accounting
-      .ask({ name: "payments-open" })
+      .query({ name: "payments-open" })
       .filter((payment) => (state ?? payment.state) === payment.state);
     const hasCredited = (state ?? "paid") === "paid";
     const ids = hasCredited ? books.paymentIds({ limit, ...defined({ before }) }) : [];
@@ -93,7 +93,7 @@ export class PaymentRecords {
   /** Lists one person's payments, newest first. */
   listOf(user: UserId, limit: number): readonly Payment[] {
     const { accounting, books } = this.#parts;
-    return this.#merge(accounting.ask({ name: "payments", user }), books.paymentIds({ user, limit })).slice(
+    return this.#merge(accounting.query({ name: "payments", user }), books.paymentIds({ user, limit })).slice(
       0,
       limit,
     );
@@ -124,7 +124,7 @@ export class PaymentRecords {
     const { accounting, books } = this.#parts;
     const reason = books.findCommand(creditOf(id)).find(isMoneyRow)?.reason;
     const [only, other] = accounting
-      .ask({ name: "payment-contracts" })
+      .query({ name: "payment-contracts" })
       .filter(
         ({ provider, mode }) => mode === "live" && (!reason || providerNamed(provider)?.title === reason),
       );

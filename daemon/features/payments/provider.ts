@@ -97,7 +97,7 @@ export interface PaymentProvider {
   readonly title: string;
   readonly fields: readonly ContractField[];
   /** Least amount that it takes. */
-  readonly least: (currency: string) => Money;
+  readonly minAmount: (currency: string) => Money;
   /** Amounts have to be multiples of this. */
   readonly step: (currency: string, mode: PaymentMode) => Money;
   /** Currencies; absent: any. */
@@ -110,8 +110,8 @@ export interface PaymentProvider {
   readonly registersAddress: boolean;
   readonly modeOf: (account: Account) => PaymentMode;
   /** Throws `ProviderRefused` with the provider's words, or a network's error. So do the others. */
-  begin(tools: ProviderTools, account: Account, order: PaymentOrder): Promise<PaymentPage>;
-  ask(tools: ProviderTools, account: Account, payment: BegunPayment): Promise<PaymentReport>;
+  createCheckout(tools: ProviderTools, account: Account, order: PaymentOrder): Promise<PaymentPage>;
+  fetchStatus(tools: ProviderTools, account: Account, payment: BegunPayment): Promise<PaymentReport>;
   /** Checks the signature with the secret of this door, whatever the message says of itself. */
   hear(tools: Pick<ProviderTools, "now">, account: Account, notification: Notification): NotificationResult;
   /** Fetches the current report of the payment that a notification's `subject` belongs to. undefined: another program's payment. */

@@ -15,9 +15,9 @@ export async function reversePayment(
 ): Promise<{ readonly balance: number } | Refusal> {
   const { id, user, state, reversed = 0, reinstatements } = payment;
   if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
-  if (total <= reversed) return { balance: deps.accounting.ask({ name: "user-credit", user })?.balance ?? 0 };
+  if (total <= reversed) return { balance: deps.accounting.query({ name: "user-credit", user })?.balance ?? 0 };
   const act = reversalOf(id, total, reinstatements);
-  return deps.accounting.propose({
+  return deps.accounting.execute({
     name: "reverse-payment",
     by,
     id: act,

@@ -9,7 +9,7 @@ import { dayMs, weekMs } from "../../domain/time-units.ts";
 
 interface ReviewParts {
   readonly records: PaymentRecords;
-  readonly bookkeeper: Pick<Bookkeeper, "ask">;
+  readonly bookkeeper: Pick<Bookkeeper, "refreshPayment">;
   readonly reportLog: Pick<ReportLog, "readNote" | "writeNote">;
   /** Says whether a payment's provider can tell of reversals. */
   readonly isReviewable: (payment: Payment) => boolean;
@@ -80,7 +80,7 @@ async function askEach(
   for (let i = 0; i < due.length && !isStopped(); i += atOnce)
     await Promise.all(
       due.slice(i, i + atOnce).map(async (payment) => {
-        const refused = await bookkeeper.ask(payment);
+        const refused = await bookkeeper.refreshPayment(payment);
         if (refused && refused.refused !== "payment-refused") failed.push(payment.id);
       }),
     );

@@ -34,7 +34,7 @@ export function contractView(
     version,
     fields: { ...fields },
     amounts: [...amounts],
-    secrets: Object.keys(deps.accounting.ask({ name: "payment-secrets", contract: name })),
+    secrets: Object.keys(deps.accounting.query({ name: "payment-secrets", contract: name })),
     ...(origin === undefined
       ? {}
       : {
@@ -53,7 +53,7 @@ export const providerView = (
 ): PaymentProviderView => ({
   name,
   title: provider.title,
-  least: provider.least(currency),
+  least: provider.minAmount(currency),
   registersAddress: provider.registersAddress,
   fields: provider.fields.map(({ name: field, label, secret, optional, options = [] }: ContractField) => ({
     name: field,
@@ -71,14 +71,14 @@ const briefOf = ({ accounting }: Core, { id, at, amount, state, mode, reversed, 
   state,
   trial: mode !== "live",
   provider:
-    providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
+    providerNamed(accounting.query({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
   ...defined({ reversed }),
 });
 
 export function paymentView(deps: Core, payment: Payment): PaymentView {
   const { accounting } = deps;
   const { contract, user: id, reference, doubt, reported } = payment;
-  const user = accounting.ask({ name: "user", id });
+  const user = accounting.query({ name: "user", id });
   return {
     ...briefOf(deps, payment),
     contract,
@@ -100,7 +100,7 @@ export function findingView(
   { accounting, payments }: PaymentsContext,
   { user, ...finding }: PaymentFinding,
 ): PaymentFindingView {
-  const login = user && accounting.ask({ name: "user", id: user })?.login;
+  const login = user && accounting.query({ name: "user", id: user })?.login;
   const payment = payments.records.find(finding.payment, user);
   const isCredited = payment?.state === "paid" && payment.mode === "live";
   return {
@@ -119,7 +119,7 @@ export const offerViews = (
     .offers(me, hasPermission(me, "settings.change"))
     .flatMap(({ name, title, provider, amounts, mode }) => {
       const known = providerNamed(provider);
-      const least = known?.least(deps.currency) ?? 0;
+      const least = known?.minAmount(deps.currency) ?? 0;
       return known
         ? [
             {

@@ -13,7 +13,7 @@ const answerMs = 120_000;
 const idPrefix = "card.";
 
 interface BindingParts {
-  readonly accounting: Pick<Accounting, "propose">;
+  readonly accounting: Pick<Accounting, "execute">;
   readonly secrets: Pick<Secrets, "cardIndex">;
   readonly clock: Pick<Clock, "now" | "monotonic">;
   readonly claims: CardClaims;
@@ -79,7 +79,7 @@ export class CardBinding {
     if (!card) return { done: true };
     const index = this.#parts.secrets.cardIndex(card.number);
     const ends = card.number.slice(-2).toUpperCase();
-    const outcome = await this.#parts.accounting.propose({ name: "add-card", by, user, index, ends });
+    const outcome = await this.#parts.accounting.execute({ name: "add-card", by, user, index, ends });
     this.#parts.claims.heard(outcome, { user, index, ends });
     return outcome;
   }

@@ -14,7 +14,7 @@ export async function addCard(
 ): Promise<Outcome<"add-card">> {
   const card = cardOf(deps, number);
   const end = endsAt === undefined ? {} : { endsAt };
-  const outcome = await deps.accounting.propose({ name: "add-card", by, user, ...card, ...end });
+  const outcome = await deps.accounting.execute({ name: "add-card", by, user, ...card, ...end });
   deps.cardClaims.heard(outcome, { user, ...card });
   return outcome;
 }

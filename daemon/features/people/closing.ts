@@ -10,7 +10,7 @@ import type { Log } from "../../runtime/log.ts";
 import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Outcome } from "../../state/commands.ts";
 
-type Store = Pick<Accounting, "ask" | "propose">;
+type Store = Pick<Accounting, "query" | "execute">;
 
 /** Jobs that go in the transaction that closes their owner, which takes 512 operations; the others go one by one before it. */
 const mostClosedWith = 20;
@@ -22,12 +22,12 @@ export async function closePerson(
   by: Actor,
   reason = "closed",
 ): Promise<Outcome<"close-user">> {
-  const live = accounting.ask({ name: "jobs", user: user.id });
+  const live = accounting.query({ name: "jobs", user: user.id });
   if (!live.every(isHeld)) return refuse("still-in-use", { kind: "user", name: user.login });
   const jobs = live.map((job) => job.id);
   for (const job of jobs.slice(mostClosedWith))
-    await accounting.propose({ name: "cancel-job", by, job, reason });
-  return accounting.propose({
+    await accounting.execute({ name: "cancel-job", by, job, reason });
+  return accounting.execute({
     name: "close-user",
     by,
     user: user.id,
@@ -57,10 +57,10 @@ export async function closeEnded({
   log: Pick<Log, "info">;
 }): Promise<void> {
   // An observer may close no user by itself.
-  if (accounting.ask({ name: "box", id: box })?.role === "observer") return;
+  if (accounting.query({ name: "box", id: box })?.role === "observer") return;
   const by: Actor = { kind: "box", name: box };
-  for (const user of accounting.ask({ name: "ended-users" })) {
-    if ((accounting.ask({ name: "user-credit", user: user.id })?.reserved ?? 0) > 0) continue;
+  for (const user of accounting.query({ name: "ended-users" })) {
+    if ((accounting.query({ name: "user-credit", user: user.id })?.reserved ?? 0) > 0) continue;
     const outcome = await closePerson(
       accounting,
       user,

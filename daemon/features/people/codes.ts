@@ -21,7 +21,7 @@ export function drawDigits(random: Random, digits: number): string {
 }
 
 interface CodeParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "codeIndex">;
   readonly random: Random;
 }
@@ -33,10 +33,10 @@ export async function giveCode(
   by: Actor,
   least = 0,
 ): Promise<string | Refusal> {
-  const digits = Math.max(least, codeDigitsToSet(accounting.ask({ name: "user-count" })));
+  const digits = Math.max(least, codeDigitsToSet(accounting.query({ name: "user-count" })));
   for (let tries = 0; tries < mostDraws; tries++) {
     const code = drawDigits(random, digits);
-    const outcome = await accounting.propose({
+    const outcome = await accounting.execute({
       name: "set-code",
       by,
       user,

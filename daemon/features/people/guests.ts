@@ -11,7 +11,7 @@ import { drawDigits, giveCode } from "./codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 interface GuestParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "codeIndex" | "hashSecret">;
   readonly clock: Pick<Clock, "now">;
   readonly random: Random;
@@ -43,7 +43,7 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   const { word, displayName, credit, reason, ...profile } = wish;
   const id = uuidv7(clock.now(), random) as UserId;
   const login = freeLogin(parts, word);
-  const made = await accounting.propose({
+  const made = await accounting.execute({
     name: "add-user",
     by,
     user: id,
@@ -57,10 +57,10 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   const code = await giveCode(parts, id, by, leastDigits);
   if (isRefusal(code)) return code;
   const password = await secrets.hashSecret(code);
-  const user = await accounting.propose({ name: "change-user", by, user: id, change: { password } });
+  const user = await accounting.execute({ name: "change-user", by, user: id, change: { password } });
   if (isRefusal(user)) return user;
   if (credit !== undefined && credit > 0) {
-    const paid = await accounting.propose({
+    const paid = await accounting.execute({
       name: "top-up",
       by,
       id: `guest.${id}` as CommandId,
@@ -78,8 +78,8 @@ function freeLogin({ accounting, random }: GuestParts, word: string): string {
   for (;;) {
     const login = `${word}-${drawDigits(random, loginDigits)}`;
     if (
-      !accounting.ask({ name: "user-by-login", login }) &&
-      accounting.ask({ name: "closed-users", login }).length === 0
+      !accounting.query({ name: "user-by-login", login }) &&
+      accounting.query({ name: "closed-users", login }).length === 0
     )
       return login;
   }

@@ -11,7 +11,7 @@ import type { PrinterCondition } from "../../printing/printers/printer-monitor.t
 import type { PeopleContext } from "./service.ts";
 
 export function meView(deps: PeopleContext, user: User): MeView {
-  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
+  const userCredit = deps.accounting.query({ name: "user-credit", user: user.id });
   const { login, name, limited, release, department, language } = user;
   return {
     login,
@@ -40,7 +40,7 @@ export function ownPrices(
   me: User,
   printer: Printer,
 ): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
-  const profile = accounting.ask({ name: "price", price: printer.price });
+  const profile = accounting.query({ name: "price", price: printer.price });
   if (!profile) return {};
   const { mono, color, sheet } = sidePrices(pricesFor(profile, clock.now(), me.groups));
   return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };

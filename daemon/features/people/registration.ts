@@ -16,7 +16,7 @@ import type { Secrets } from "../../runtime/secrets.ts";
 import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 interface RegistrationParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret" | "bucket">;
   readonly mailer: Pick<Mailer, "send" | "isSetUp">;
   /** Settings, read at each use. */
@@ -87,12 +87,12 @@ export class Registration {
     if (mayGoOn.refused === "locked") return mayGoOn;
     // The login is no secret: it is refused to everybody who wants it.
     if (
-      accounting.ask({ name: "user-by-login", login }) ||
-      accounting.ask({ name: "closed-users", login }).length > 0
+      accounting.query({ name: "user-by-login", login }) ||
+      accounting.query({ name: "closed-users", login }).length > 0
     )
       return refuse("already-exists", { kind: "user", name: login });
     const code = drawDigits(random, codeDigits);
-    const known = accounting.ask({ name: "user-by-name", typed: email });
+    const known = accounting.query({ name: "user-by-name", typed: email });
     const subject = say(language, "mail.register.subject");
     // The owner of an address alone is told that it has an account.
     const text = known
@@ -136,7 +136,7 @@ export class Registration {
     const by = { kind: "user", name: login } as const;
     const { group } = config.registration;
     const groups = group === "" ? {} : { groups: [group] };
-    const made = await accounting.propose({
+    const made = await accounting.execute({
       name: "add-user",
       by,
       user,
@@ -148,7 +148,7 @@ export class Registration {
     });
     if (isRefusal(made)) return made;
     const hash = await secrets.hashSecret(password);
-    return accounting.propose({ name: "change-user", by, user, change: { password: hash, language } });
+    return accounting.execute({ name: "change-user", by, user, change: { password: hash, language } });
   }
 
   #isAccepted(email: string): boolean {

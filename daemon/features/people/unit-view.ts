@@ -6,7 +6,7 @@ import type { UnitView as Found } from "../../domain/unit.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
 
 export function details(deps: Core, found: Found): UnitDetails {
-  const prices = deps.accounting.ask({ name: "prices" }).flatMap(({ name, groups = {} }) => {
+  const prices = deps.accounting.query({ name: "prices" }).flatMap(({ name, groups = {} }) => {
     // Prices know groups without regard to accents and capitals.
     const share = Object.entries(groups).find(
       ([group]) => found.unit.kind === "group" && plain(group) === plain(found.unit.name),
@@ -18,7 +18,7 @@ export function details(deps: Core, found: Found): UnitDetails {
 
 export function unitView({ accounting }: Core, { unit, members }: Found): UnitView {
   const { kind, name, title, comment, source, zone, boxes, closed = false, version = 0 } = unit;
-  const manager = unit.manager === undefined ? undefined : accounting.ask({ name: "user", id: unit.manager });
+  const manager = unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });
   return {
     kind,
     name,

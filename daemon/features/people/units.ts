@@ -16,14 +16,14 @@ const absent = { title: "", closed: false } as const;
 
 /** Units that were set up, that people belong to, or that a price (of groups) or a printer (of sites) names. */
 export function unitsOf({ accounting }: Core, kind: UnitKind): readonly Found[] {
-  const found = accounting.ask({ name: "units", kind });
+  const found = accounting.query({ name: "units", kind });
   if (kind !== "group" && kind !== "site") return found;
   const known = new Set(found.map(({ unit }) => plain(unit.name)));
   const named =
     kind === "site"
-      ? accounting.ask({ name: "printers" }).flatMap(({ site = [] }) => site)
+      ? accounting.query({ name: "printers" }).flatMap(({ site = [] }) => site)
       : accounting
-          .ask({ name: "prices" })
+          .query({ name: "prices" })
           .flatMap(({ groups = {}, next }) => Object.keys({ ...groups, ...next?.groups }));
   return [
     ...found,
@@ -66,20 +66,20 @@ export async function setUnit(
     ...(boxes === undefined ? {} : { boxes: boxes as BoxId[] }),
   };
   const seen = version === undefined ? {} : { version };
-  const before = deps.accounting.ask({ name: "unit", kind, unit: name })?.unit;
+  const before = deps.accounting.query({ name: "unit", kind, unit: name })?.unit;
   // A directory names, closes and opens its units again and again, but for those that were changed here.
   const isOwn = (["title", "closed"] as const).some(
     (field) => rest[field] !== undefined && rest[field] !== (before?.[field] ?? absent[field]),
   );
   const own = before?.source !== undefined && isOwn ? { source: "" as SourceName } : {};
-  const outcome = await deps.accounting.propose({
+  const outcome = await deps.accounting.execute({
     name: "set-unit",
     by,
     unit: { ...unit, ...own },
     ...seen,
   });
   if (isRefusal(outcome)) return outcome;
-  const members = deps.accounting.ask({ name: "unit", kind, unit: name })?.members ?? 0;
+  const members = deps.accounting.query({ name: "unit", kind, unit: name })?.members ?? 0;
   return { unit: outcome, members };
 }
 
@@ -89,11 +89,11 @@ export async function removeUnit(
   { kind, name }: UnitKey,
   by: Actor,
 ): Promise<Outcome<"remove-unit">> {
-  const found = deps.accounting.ask({ name: "unit", kind, unit: name });
+  const found = deps.accounting.query({ name: "unit", kind, unit: name });
   if (!found) return refuse("no-such-thing", { kind, name });
   const printer =
-    kind === "site" ? deps.accounting.ask({ name: "printers" }).find(({ site }) => site === name) : undefined;
+    kind === "site" ? deps.accounting.query({ name: "printers" }).find(({ site }) => site === name) : undefined;
   if (printer) return refuse("still-in-use", { kind: "printer", name: displayName(printer) });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
-  return deps.accounting.propose({ name: "remove-unit", by, kind, unit: name });
+  return deps.accounting.execute({ name: "remove-unit", by, kind, unit: name });
 }

@@ -21,7 +21,7 @@ export function actOnUsers(
   what: UserAct,
   { by, id, language }: ActRequest,
 ): Promise<DoneView> {
-  const find = (user: UserId): User | undefined => core.accounting.ask({ name: "user", id: user });
+  const find = (user: UserId): User | undefined => core.accounting.query({ name: "user", id: user });
   const act = async (userId: UserId): Promise<Refusal | undefined> => {
     const user = find(userId);
     if (!user) return noSuchUser(userId);
@@ -58,7 +58,7 @@ async function actOnUser(
   if (user.closed) return refuse("account-closed");
   switch (what.act) {
     case "department":
-      return accounting.propose({
+      return accounting.execute({
         name: "change-user",
         by,
         id,
@@ -66,7 +66,7 @@ async function actOnUser(
         change: { department: what.department },
       });
     case "groups":
-      return accounting.propose({
+      return accounting.execute({
         name: "change-user",
         by,
         id,
@@ -76,10 +76,10 @@ async function actOnUser(
     case "join":
     case "leave": {
       const change = unitChange(user, what.kind, what.unit, what.act === "join");
-      return change ? accounting.propose({ name: "change-user", by, id, user: user.id, change }) : user;
+      return change ? accounting.execute({ name: "change-user", by, id, user: user.id, change }) : user;
     }
     case "limit":
-      return accounting.propose({
+      return accounting.execute({
         name: "change-user",
         by,
         id,
@@ -88,7 +88,7 @@ async function actOnUser(
       });
     case "top-up":
     case "adjust":
-      return accounting.propose({
+      return accounting.execute({
         name: what.act,
         by,
         id,

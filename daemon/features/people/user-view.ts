@@ -16,7 +16,7 @@ const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["sco
 function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView> {
   const { logins, kind, endsAt, leavingSince, sources } = user;
   const sourceOf = ({ name, fields }: PersonSource) => {
-    const source = accounting.ask({ name: "source", source: name });
+    const source = accounting.query({ name: "source", source: name });
     return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
   };
   return {
@@ -29,7 +29,7 @@ function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView>
 
 /** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
 export function userView(deps: PeopleContext, user: User): UserView {
-  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
+  const userCredit = deps.accounting.query({ name: "user-credit", user: user.id });
   return {
     id: user.id,
     login: user.login,

@@ -21,7 +21,7 @@ export async function giveRestAsVoucher(
   const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
   // A repeated request under the same key gets the same code.
   const code = restCode(secrets, id);
-  const given = await accounting.propose({
+  const given = await accounting.execute({
     name: "give-voucher",
     by,
     id,

@@ -17,7 +17,7 @@ import type { Secrets } from "../../runtime/secrets.ts";
 import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 interface VisitsParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "codeIndex" | "codeIndexes" | "mac">;
   /** Settings, read at each use. */
   readonly config: Pick<Config, "visits">;
@@ -57,7 +57,7 @@ export class Visits {
   get queue(): Queue | undefined {
     const { accounting, config } = this.#parts;
     const name = config.visits.queue;
-    return accounting.ask(
+    return accounting.query(
       name === "" ? { name: "default-queue" } : { name: "queue", queue: name as QueueName },
     );
   }
@@ -94,7 +94,7 @@ export class Visits {
     for (let draw = 0, digits = visitDigits(0); draw < mostDraws; draw++) {
       const index = secrets.codeIndex(this.#draw(user, draw).slice(0, digits));
       const session = { hash, address, agent: agent.slice(0, longestAgent) };
-      const begun = await accounting.propose({
+      const begun = await accounting.execute({
         name: "begin-visit",
         ...who,
         ...defined({ group }),

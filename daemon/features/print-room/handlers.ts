@@ -11,34 +11,34 @@ import type { Core } from "../../core.ts";
 import { myView, orderView, roomView } from "./views.ts";
 
 export const handlers: Handlers<typeof routes> = {
-  "GET /api/v1/print-room": ({ accounting }) => roomView(accounting.ask({ name: "print-room" })),
+  "GET /api/v1/print-room": ({ accounting }) => roomView(accounting.query({ name: "print-room" })),
 
   "PUT /api/v1/print-room": async ({ accounting }, { body: { version, ...room }, by }) => {
-    const set = await accounting.propose({ name: "set-print-room", by, room, ...defined({ version }) });
+    const set = await accounting.execute({ name: "set-print-room", by, room, ...defined({ version }) });
     return isRefusal(set) ? set : roomView(set);
   },
 
   "GET /api/v1/orders": (deps) => ({
     orders: deps.accounting
-      .ask({ name: "orders" })
+      .query({ name: "orders" })
       .flatMap((order) => orderView(deps, order) ?? [])
       .sort((a, b) => Number(isOpenOrder(b)) - Number(isOpenOrder(a))),
   }),
 
   "PUT /api/v1/orders/{order}/quote": (deps, { params, body, by }) =>
     withOrder(deps, params.order, ({ user }) =>
-      deps.accounting.propose({ name: "quote-order", by, user, order: params.order, ...body }),
+      deps.accounting.execute({ name: "quote-order", by, user, order: params.order, ...body }),
     ),
 
   "PUT /api/v1/orders/{order}/state": (deps, { params, body, by }) =>
     withOrder(deps, params.order, ({ user }) =>
-      deps.accounting.propose({ name: "finish-order", by, user, order: params.order, ...body }),
+      deps.accounting.execute({ name: "finish-order", by, user, order: params.order, ...body }),
     ),
 
   "GET /api/v1/me/orders": ({ accounting }, { me }) => {
-    const { open, papers, bindings } = accounting.ask({ name: "print-room" }) ?? noPrintRoom;
+    const { open, papers, bindings } = accounting.query({ name: "print-room" }) ?? noPrintRoom;
     return {
-      orders: accounting.ask({ name: "orders", user: me.id }).map(myView),
+      orders: accounting.query({ name: "orders", user: me.id }).map(myView),
       room: { open, papers: papers.map(({ name }) => name), bindings: bindings.map(({ name }) => name) },
     };
   },
@@ -47,7 +47,7 @@ export const handlers: Handlers<typeof routes> = {
     const job = liveJob(deps, ref);
     if (job?.sender.user !== me.id) return unknownJob(ref);
     const order = uuidv7(deps.clock.now(), deps.random) as OrderId;
-    const placed = await deps.accounting.propose({
+    const placed = await deps.accounting.execute({
       name: "place-order",
       by,
       user: me.id,
@@ -59,7 +59,7 @@ export const handlers: Handlers<typeof routes> = {
   },
 
   "PUT /api/v1/me/orders/{order}": async ({ accounting }, { me, params, body, by }) => {
-    const answered = await accounting.propose({
+    const answered = await accounting.execute({
       name: "answer-order",
       by,
       user: me.id,
@@ -76,8 +76,8 @@ async function withOrder(
   id: OrderId,
   act: (order: PrintRoomOrder) => Promise<PrintRoomOrder | Refusal>,
 ): Promise<MyOrderView | Refusal> {
-  const order = deps.accounting.ask({ name: "orders" }).find((each) => each.id === id);
-  if (!order || !deps.accounting.ask({ name: "user", id: order.user }))
+  const order = deps.accounting.query({ name: "orders" }).find((each) => each.id === id);
+  if (!order || !deps.accounting.query({ name: "user", id: order.user }))
     return refuse("no-such-thing", { kind: "order", name: id });
   const after = await act(order);
   return isRefusal(after) ? after : myView(after);

@@ -21,20 +21,20 @@ export const myView = ({
 }: PrintRoomOrder): MyOrderView => order;
 
 export function orderView({ accounting }: Core, order: PrintRoomOrder): OrderView | undefined {
-  const user = accounting.ask({ name: "user", id: order.user });
+  const user = accounting.query({ name: "user", id: order.user });
   if (!user) return undefined;
-  const job = isOpenOrder(order) ? accounting.ask({ name: "job", id: order.job }) : undefined;
-  const quote = job && accounting.ask({ name: "quote", job: job.id });
+  const job = isOpenOrder(order) ? accounting.query({ name: "job", id: order.job }) : undefined;
+  const quote = job && accounting.query({ name: "quote", job: job.id });
   const known = quote && !isRefusal(quote) ? quote : undefined;
-  const able = (job && isHeld(job) && accounting.ask({ name: "queue", queue: job.queue })?.printers) || [];
-  const room = accounting.ask({ name: "print-room" }) ?? noPrintRoom;
+  const able = (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
+  const room = accounting.query({ name: "print-room" }) ?? noPrintRoom;
   return {
     ...myView(order),
     login: user.login,
     name: user.name,
     ...(known ? { estimate: estimateOf(known, order, room), impressions: known.impressions } : {}),
     printers: able.filter(
-      (printer) => !isRefusal(accounting.ask({ name: "quote", job: order.job, printer })),
+      (printer) => !isRefusal(accounting.query({ name: "quote", job: order.job, printer })),
     ),
   };
 }

@@ -50,7 +50,7 @@ export async function countLog(
     if (printer.isNew) outcome.printers.push(printer.name);
     for (let i = 0; i < logged.length; i += mostCountedAtOnce) {
       const some = logged.slice(i, i + mostCountedAtOnce).map((print) => countedPrint(deps, uri, print));
-      const counted = await deps.accounting.propose({
+      const counted = await deps.accounting.execute({
         name: "count-prints",
         by,
         printer: printer.name,
@@ -73,7 +73,7 @@ function skipReasonOf(
   if (at > clock.now() + maxAheadMs) return "in-the-future";
   // The whole page_log of a server also has the queues that print through the box, which counts them itself.
   const isWholeLog = computer === undefined && server === undefined;
-  return isWholeLog && accounting.ask({ name: "queue-by-name", typed: printer }) !== undefined
+  return isWholeLog && accounting.query({ name: "queue-by-name", typed: printer }) !== undefined
     ? "through-box"
     : undefined;
 }
@@ -105,12 +105,12 @@ async function printerFor(
   uri: string,
   title: string,
 ): Promise<{ readonly name: PrinterName; readonly isNew: boolean } | Refusal> {
-  const printers = accounting.ask({ name: "printers" });
+  const printers = accounting.query({ name: "printers" });
   const known = printers.find((printer) => printer.uri === uri);
   if (known) return { name: known.name, isNew: false };
   const name = freeName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
   // Version 0: never in the place of a printer that another log has just added under this name.
-  const added = await accounting.propose({
+  const added = await accounting.execute({
     name: "set-printer",
     by,
     printer: name,
@@ -129,7 +129,7 @@ function countedPrint(
   const { at, number, impressions, twoSided, earlierAt } = print;
   const named = print.user.slice(0, maxTextLength);
   const user =
-    named === "" ? undefined : accounting.ask({ name: "user-by-name", typed: named, present: true });
+    named === "" ? undefined : accounting.query({ name: "user-by-name", typed: named, present: true });
   const jobAt = (time: number): JobId => jobFor(`${uri} ${number} ${time}`);
   return {
     job: jobAt(at),

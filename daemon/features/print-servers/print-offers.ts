@@ -26,15 +26,15 @@ export async function offerCheaperPrinter(
   { query, document, declared, browser }: OfferRequest,
 ): Promise<{ job?: JobId; printer?: string; saved?: Money }> {
   const { accounting } = deps;
-  const printers = accounting.ask({ name: "printers" });
+  const printers = accounting.query({ name: "printers" });
   const desk = printers.find(({ uri }) => uri === countedUri(query.server, query.printer));
   const queue =
     desk &&
-    accounting.ask({ name: "queues" }).find((one) => one.mode === "pull" && one.printers.includes(desk.name));
+    accounting.query({ name: "queues" }).find((one) => one.mode === "pull" && one.printers.includes(desk.name));
   const other = printers.find(
     ({ name, uri }) => queue?.printers.includes(name) && !uri.startsWith("counted:"),
   );
-  const user = accounting.ask({ name: "user-by-name", typed: query.login, present: true });
+  const user = accounting.query({ name: "user-by-name", typed: query.login, present: true });
   const ticket = withCupsOptions({ ...plainTicket, copies: query.copies, sides: query.sides }, query.options);
   if (!desk || !queue || !other || !user || !ticket) return {};
   const source = { mailed: "named", source: "ipp" } as const;
@@ -62,8 +62,8 @@ export async function offerCheaperPrinter(
 
 /** Says whether a job that waits is none of these offers: the key of a print server may not delete what people sent. */
 export function isOther({ accounting }: Core, id: JobId): boolean {
-  const job = accounting.ask({ name: "job", id });
-  const desk = job?.turnedAway && accounting.ask({ name: "printer", printer: job.turnedAway });
+  const job = accounting.query({ name: "job", id });
+  const desk = job?.turnedAway && accounting.query({ name: "printer", printer: job.turnedAway });
   return job !== undefined && !desk?.uri.startsWith("counted:");
 }
 
@@ -83,15 +83,15 @@ async function savedAt(
   const document = await described({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
   // The box is the author of the change: the key of a print server changes no jobs.
-  const changed = await accounting.propose({
+  const changed = await accounting.execute({
     name: "change-job",
     by: { kind: "box", name: box },
     job: sent.id,
     ticket,
   });
   if (isRefusal(changed)) return undefined;
-  const there = accounting.ask({ name: "quote", job: sent.id, printer: other.name });
-  const profile = accounting.ask({ name: "price", price: desk.price });
+  const there = accounting.query({ name: "quote", job: sent.id, printer: other.name });
+  const profile = accounting.query({ name: "price", price: desk.price });
   if (isRefusal(there) || !profile) return undefined;
   return money(
     quote(document.facts, ticket, pricesFor(profile, clock.now(), user.groups)).total - there.total,
@@ -107,7 +107,7 @@ async function described(
     clock.monotonic() < until;
     await clock.sleep(lookEveryMs)
   ) {
-    const document = accounting.ask({ name: "job", id })?.document;
+    const document = accounting.query({ name: "job", id })?.document;
     if (document?.facts || document?.problem) return document;
   }
   return undefined;
@@ -125,14 +125,14 @@ interface Offer {
 async function offer({ accounting, box }: Core, { job, desk, other, user, saved }: Offer): Promise<void> {
   const by = { kind: "box", name: box } as const;
   const refusal = refuse("rule-redirects", { name: displayName(other), saved });
-  await accounting.propose({
+  await accounting.execute({
     name: "record-refusal",
     by,
     job: job.id,
     printer: desk.name as PrinterName,
     refusal,
   });
-  await accounting.propose({
+  await accounting.execute({
     name: "tell-refusal",
     by,
     user: user.id,
@@ -144,9 +144,9 @@ async function offer({ accounting, box }: Core, { job, desk, other, user, saved 
 }
 
 export async function withdraw({ accounting, box }: Core, job: JobId): Promise<void> {
-  const waits = accounting.ask({ name: "job", id: job });
+  const waits = accounting.query({ name: "job", id: job });
   if (waits && isHeld(waits))
-    await accounting.propose({
+    await accounting.execute({
       name: "cancel-job",
       by: { kind: "box", name: box },
       job,
@@ -156,8 +156,8 @@ export async function withdraw({ accounting, box }: Core, job: JobId): Promise<v
 
 /** `taken`: it prints, or printed, at the other printer. */
 export function stateOf({ accounting, books }: Core, id: JobId): "waiting" | "taken" | "declined" {
-  const job = accounting.ask({ name: "job", id });
+  const job = accounting.query({ name: "job", id });
   if (job) return isHeld(job) ? "waiting" : "taken";
-  const ended = accounting.ask({ name: "ended-job", id }) ?? books.endedJob(id);
+  const ended = accounting.query({ name: "ended-job", id }) ?? books.endedJob(id);
   return (ended?.impressions ?? 0) > 0 ? "taken" : "declined";
 }

@@ -13,9 +13,9 @@ export async function previewWindowsQueues(core: Core, bytes: Uint8Array, langua
   if (isRefusal(listed)) return listed;
   const found = windowsQueues(listed);
   if (found.length === 0) return refuse("bad-input", { field: "file", detail: "no-print-server" });
-  const printers = core.accounting.ask({ name: "printers" });
+  const printers = core.accounting.query({ name: "printers" });
   const taken = new Set<string>(
-    [...printers, ...core.accounting.ask({ name: "queues" })].map(({ name }) => name),
+    [...printers, ...core.accounting.query({ name: "queues" })].map(({ name }) => name),
   );
   const lpdPort = core.settings.config.listen.lpd?.port;
   return {

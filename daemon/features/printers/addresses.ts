@@ -37,9 +37,9 @@ export async function queueAddresses({
   addresses,
 }: Pick<PrintersContext, "accounting" | "addresses">) {
   const { ipp, ipps } = addresses();
-  const usual = accounting.ask({ name: "default-queue" })?.name;
+  const usual = accounting.query({ name: "default-queue" })?.name;
   return accounting
-    .ask({ name: "queues" })
+    .query({ name: "queues" })
     .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
 }
 
@@ -51,11 +51,11 @@ export async function addPersonalAddress(
   by: Actor,
 ) {
   const { accounting, secrets } = deps;
-  if (accounting.ask({ name: "queue-tokens", user: me.id }).length >= mostAddresses)
+  if (accounting.query({ name: "queue-tokens", user: me.id }).length >= mostAddresses)
     return refuse("too-many-addresses", { most: mostAddresses });
   const token = secrets.newToken();
   const id = secrets.tokenHash(token);
-  const made = await accounting.propose({
+  const made = await accounting.execute({
     name: "add-queue-token",
     by,
     user: me.id,

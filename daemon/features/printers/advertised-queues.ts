@@ -33,14 +33,14 @@ export function advertisedQueues({
   addresses,
   publicName,
 }: Parts): AdvertisedQueues {
-  const service = { reads: printing.reads, ask: accounting.ask.bind(accounting) };
+  const service = { reads: printing.reads, query: accounting.query.bind(accounting) };
   const list = (): readonly AdvertisedQueue[] => {
     const endpoints = (["ipp", "ipps"] as const).flatMap((type) => {
       const at = addresses[type];
       return at && isOpen(new URL(at.replace(/^ipp/, "http")).hostname) ? [{ type, port: portOf(at) }] : [];
     });
     return accounting
-      .ask({ name: "queues" })
+      .query({ name: "queues" })
       .flatMap((queue) =>
         endpoints.map((endpoint) => advertised(offerOf(queue, service), box, endpoint, undefined)),
       );

@@ -54,7 +54,7 @@ type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
 
 /** This box announces queues itself; those are no printers to it. */
 export function found(deps: PrintersContext, heard: readonly DiscoveredPrinter[]): FoundPrinter[] {
-  const known = deps.accounting.ask({ name: "printers" });
+  const known = deps.accounting.query({ name: "printers" });
   const taken = new Set<string>(known.map(({ name }) => name));
   return heard.flatMap((printer): FoundPrinter[] => {
     if (isRefusal(deps.printers.refuses(printer.uri))) return [];

@@ -88,13 +88,13 @@ export function addInstallers(
     async (request, reply) => {
       const { queue, token, file } = request.params;
       const hash = deps.secrets.tokenHash(token);
-      const user = deps.accounting.ask({ name: "user-by-token", hash });
+      const user = deps.accounting.query({ name: "user-by-token", hash });
       const offered = Object.hasOwn(personal, file) ? personal[file] : undefined;
       if (!user || !offered) return reply.callNotFound();
       const uri = reachedBy(request, await personalUri(deps, queue as QueueName, token));
       const hex = Buffer.from(hash, "base64url").toString("hex");
       const name = personalName(queue, user.login);
-      const defaults = deps.accounting.ask({ name: "queue", queue: queue as QueueName })?.defaults;
+      const defaults = deps.accounting.query({ name: "queue", queue: queue as QueueName })?.defaults;
       const text = offered.of({
         name,
         uri,
@@ -109,7 +109,7 @@ export function addInstallers(
 
   app.get<{ Params: { queue: string; file: string } }>("/add/:queue/:file", async (request, reply) => {
     const { queue: name, file } = request.params;
-    const queue = deps.accounting.ask({ name: "queues" }).find((each) => each.name === name);
+    const queue = deps.accounting.query({ name: "queues" }).find((each) => each.name === name);
     const offered = Object.hasOwn(shared, file) ? shared[file] : undefined;
     if (!queue || !offered) return reply.callNotFound();
     const { ipp, ipps } = deps.addresses();

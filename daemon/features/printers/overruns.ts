@@ -6,9 +6,9 @@ import type { Core } from "../../core.ts";
 /** Lists the overruns, the newest first. */
 export const listOverruns = ({ accounting }: Pick<Core, "accounting">): OverrunView[] =>
   accounting
-    .ask({ name: "overruns" })
+    .query({ name: "overruns" })
     .map(({ user, ...overrun }) => ({
       ...overrun,
-      ...defined({ login: user && accounting.ask({ name: "user", id: user })?.login }),
+      ...defined({ login: user && accounting.query({ name: "user", id: user })?.login }),
     }))
     .reverse();

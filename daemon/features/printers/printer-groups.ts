@@ -8,6 +8,6 @@ export const knownPrinterGroup = (
   name: string,
 ): string | undefined =>
   accounting
-    .ask({ name: "printers" })
+    .query({ name: "printers" })
     .flatMap(({ groups = [] }) => groups)
     .find((group) => plain(group) === plain(name));

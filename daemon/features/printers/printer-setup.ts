@@ -38,7 +38,7 @@ export async function savePrinter(
     who && (who.user === "" ? "none" : readerOf(snmpUser(who), deps.secrets.seal));
   const open = hours === undefined ? {} : { open: { hours, zone: deps.zone } };
   const groups = typed && [...new Set(typed.map((group) => knownPrinterGroup(deps, group) ?? group))];
-  const before = deps.accounting.ask({ name: "printer", printer: name })?.accounting;
+  const before = deps.accounting.query({ name: "printer", printer: name })?.accounting;
   const accounting = coded && readAccounting(deps.secrets, coded, { uri, before });
   if (isRefusal(accounting)) return accounting;
   const changed = {
@@ -49,7 +49,7 @@ export async function savePrinter(
     ...defined({ groups, accounting }),
   };
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
-  return deps.accounting.propose(snmp ? { ...set, snmp } : set);
+  return deps.accounting.execute(snmp ? { ...set, snmp } : set);
 }
 
 /** Asks a printer for its capabilities. Returns a sentence about the problem, or undefined if it answered. */
@@ -71,12 +71,12 @@ export function probePrinter(
 /** Removes a printer. `kept` holds its passwords and calibration, sealed, so that the removal can be undone. */
 export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
   const { uri, snmp, accounting, evidence, countsNothing } =
-    core.accounting.ask({ name: "printer", printer: name }) ?? {};
+    core.accounting.query({ name: "printer", printer: name }) ?? {};
   const usedBy = core.accounting
-    .ask({ name: "queues" })
+    .query({ name: "queues" })
     .filter((queue) => queue.printers.includes(name))
     .map((queue) => queue.name);
-  const outcome = await core.accounting.propose({ name: "remove-printer", by, printer: name, usedBy });
+  const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
   const kept = core.secrets.seal(JSON.stringify({ uri, snmp, accounting, evidence, countsNothing }));
   return { ...outcome, kept };

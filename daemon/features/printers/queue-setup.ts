@@ -25,9 +25,9 @@ export function saveQueue(
     printers,
     ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed, defaults }),
     ...defined({ driver: driver && driverOfRequest(driver, printers), raw }),
-    ...(paused === undefined ? {} : pausing(paused, accounting.ask({ name: "queue", queue: name }))),
+    ...(paused === undefined ? {} : pausing(paused, accounting.query({ name: "queue", queue: name }))),
   };
-  return accounting.propose({ name: "set-queue", by, queue, makeDefault, ...defined({ version }) });
+  return accounting.execute({ name: "set-queue", by, queue, makeDefault, ...defined({ version }) });
 }
 
 /** The driver of a request as the state keeps it; `setQueue` adds the printers' models. */

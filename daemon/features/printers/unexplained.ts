@@ -35,7 +35,7 @@ export async function unexplained(
     Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,
   );
   const found = unexplainedByDay(counted, papers, { days: days.map(({ from }) => from), box: deps.box });
-  const profile = deps.accounting.ask({ name: "price", price: printer.price });
+  const profile = deps.accounting.query({ name: "price", price: printer.price });
   return days
     .flatMap(({ day, from }, i) => {
       const { pages = 0, color: inColor = 0 } = found[i] ?? {};
@@ -48,10 +48,10 @@ export async function unexplained(
 /** Names under which the ledger has a machine's pages: a copier that is tied to no printer has its own. */
 const namesAt = ({ accounting }: Core & Pick<PrintersContext, "printers">, device: string): string[] => [
   ...accounting
-    .ask({ name: "printers" })
+    .query({ name: "printers" })
     .flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
   ...accounting
-    .ask({ name: "copiers" })
+    .query({ name: "copiers" })
     .flatMap(({ name, address, printer }) => (address.toLowerCase() === device ? (printer ?? name) : [])),
 ];
 
@@ -80,7 +80,7 @@ export async function unexplainedAnywhere(
 
 async function lookedFor(deps: Core & Pick<PrintersContext, "printers">): Promise<readonly UnexplainedAt[]> {
   const devices = new Map(
-    deps.accounting.ask({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
+    deps.accounting.query({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
   );
   const found: UnexplainedAt[] = [];
   for (const printer of devices.values()) {

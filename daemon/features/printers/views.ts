@@ -135,7 +135,7 @@ export function queueView(deps: Core, queue: Queue, ipp: string): QueueView {
     closed: queue.closed ?? false,
     paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
     ...originalsView(queue),
-    default: deps.accounting.ask({ name: "default-queue" })?.name === queue.name,
+    default: deps.accounting.query({ name: "default-queue" })?.name === queue.name,
     defaults: queue.defaults ?? {},
     uri: printAddress(ipp, queue.name),
     version: queue.version ?? 1,

@@ -14,7 +14,7 @@ import { closePerson } from "../people/index.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 
-type PeopleState = Pick<Accounting, "ask" | "propose">;
+type PeopleState = Pick<Accounting, "query" | "execute">;
 
 export interface ErasureInput {
   readonly user: User;
@@ -37,8 +37,8 @@ export async function erasePerson(
   const findPayments = (): readonly Payment[] =>
     isRepeated
       ? []
-      : accounting.ask({ name: "payments", user: user.id }).filter((payment) => isOpenPayment(payment, now));
-  const { own = 0, debt = 0, reserved = 0 } = accounting.ask({ name: "user-credit", user: user.id }) ?? {};
+      : accounting.query({ name: "payments", user: user.id }).filter((payment) => isOpenPayment(payment, now));
+  const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
   // Checked before the account is closed. Credit that is lent to boxes is recalled after that.
   const open = refusesOpenMoney(
     user.name || user.login || user.id,
@@ -50,22 +50,22 @@ export async function erasePerson(
     const closed = await closePerson(accounting, user, by, "erased");
     if (isRefusal(closed)) return closed;
     // A copy of the state that lacks the closing may lack a payment that began before it.
-    if (!accounting.ask({ name: "user", id: user.id })?.closed)
+    if (!accounting.query({ name: "user", id: user.id })?.closed)
       return refuse("changed-meanwhile", { kind: "user", name: user.login });
   }
-  const tokens = accounting.ask({ name: "queue-tokens", user: user.id }).map(({ id }) => id);
-  const sessions = accounting.ask({ name: "sessions", user: user.id }).map(({ id }) => id);
+  const tokens = accounting.query({ name: "queue-tokens", user: user.id }).map(({ id }) => id);
+  const sessions = accounting.query({ name: "sessions", user: user.id }).map(({ id }) => id);
   // Another person may have the login by now: what they did stays theirs.
   const isTheirs = (login: string): boolean =>
-    (accounting.ask({ name: "user-by-login", login })?.id ?? user.id) === user.id;
+    (accounting.query({ name: "user-by-login", login })?.id ?? user.id) === user.id;
   const logins = [user.login, ...(user.logins ?? []), ...formerLogins].filter(
     (login) => login !== "" && isTheirs(login),
   );
   const marks = marksOf(salt, { user: user.id, logins, names: [user.name, user.email, user.enteredEmail] });
-  const signIns = accounting.ask({ name: "sign-ins-of", user: user.id });
+  const signIns = accounting.query({ name: "sign-ins-of", user: user.id });
   const refunds = refundsOf(accounting, user.id).map(({ reservation }) => reservation);
   const payments = findPayments().map(({ id }) => id);
-  return accounting.propose({
+  return accounting.execute({
     name: "erase-user",
     by,
     user: user.id,
@@ -79,8 +79,8 @@ export async function erasePerson(
 }
 
 /** Refunds that a person asked for, with their own words. */
-export const refundsOf = (accounting: Pick<Accounting, "ask">, user: UserId): readonly RefundRequest[] =>
-  accounting.ask({ name: "refund-requests" }).filter((request) => request.user === user);
+export const refundsOf = (accounting: Pick<Accounting, "query">, user: UserId): readonly RefundRequest[] =>
+  accounting.query({ name: "refund-requests" }).filter((request) => request.user === user);
 
 /** List of erased people, in the data directory and beside backups: their ids alone. */
 export const erasedName = "erased.json";
@@ -136,9 +136,9 @@ interface RepeatParts {
 export async function repeatErasures({ data, box, accounting, log }: RepeatParts): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   for (const { user: id, at } of await readErased(data)) {
-    const user = accounting.ask({ name: "user", id });
+    const user = accounting.query({ name: "user", id });
     if (!user || user.login === "" || (user.erasedAt ?? Number.NEGATIVE_INFINITY) >= at) continue;
-    const { own = 0, debt = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
+    const { own = 0, debt = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
     // Nothing was left when they were erased: what the backup still has was paid out since.
     const settled = {
       name: "adjust",
@@ -147,7 +147,7 @@ export async function repeatErasures({ data, box, accounting, log }: RepeatParts
       id: `erased.${id}.${at}` as CommandId,
       reason: "paid out before the erasure",
     } as const;
-    if (own !== debt) await accounting.propose({ ...settled, amount: money(debt - own), own: true });
+    if (own !== debt) await accounting.execute({ ...settled, amount: money(debt - own), own: true });
     const erased = await erasePerson(accounting, {
       user,
       by,

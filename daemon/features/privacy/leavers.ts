@@ -13,7 +13,7 @@ import { together, userIdOf } from "../directories/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 interface LeaverParts {
-  readonly accounting: Pick<BoxAccounting, "ask" | "propose" | "outbox" | "trim">;
+  readonly accounting: Pick<BoxAccounting, "query" | "execute" | "outbox" | "trim">;
   readonly books: Pick<Books, "statement">;
   readonly box: BoxId;
   readonly clock: Pick<Clock, "now" | "sleep">;
@@ -29,7 +29,7 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
   let removed = 0;
   await together(await findLeavers(parts), async ({ id, sources = [] }) => {
     const linked = sources.map((source) => userIdOf(source.name, source.id));
-    const outcome = await accounting.propose({
+    const outcome = await accounting.execute({
       name: "remove-user",
       by: { kind: "box", name: box },
       user: id,
@@ -37,7 +37,7 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
     });
     if (!isRefusal(outcome) && outcome.removed) removed += 1;
   });
-  const isGone = (id: UserId): boolean => accounting.ask({ name: "user", id }) === undefined;
+  const isGone = (id: UserId): boolean => accounting.query({ name: "user", id }) === undefined;
   await accounting.trim("/q/token/", ({ user }) => isGone(user), breathe);
   await accounting.trim("/q/linked/", isGone, breathe);
   await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), breathe);
@@ -50,7 +50,7 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
 /** Closed people whose time is over, or is still to be written down. */
 async function findLeavers({ accounting, books, box, clock }: LeaverParts): Promise<readonly User[]> {
   const now = clock.now();
-  const days = daysOfLeavers(accounting.ask({ name: "retention" }));
+  const days = daysOfLeavers(accounting.query({ name: "retention" }));
   const heardAt = lastHeard(accounting, box);
   const isDue = ({ closed, visit, closedAt = Number.POSITIVE_INFINITY }: User): boolean =>
     closed &&
@@ -58,7 +58,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
     (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
   const found: User[] = [];
   for (let after: UserId | undefined; ; ) {
-    const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
+    const users = accounting.query({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
     found.push(...users.filter(isDue));
     after = users.at(-1)?.id;
     if (users.length < lookedAtAtOnce || after === undefined) break;
@@ -67,9 +67,9 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
   if (found.length === 0) return found;
   const busy = await busyPeople(accounting, () => clock.sleep(0));
   const isFree = ({ id }: User): boolean =>
-    !busy.has(id) && accounting.ask({ name: "jobs", user: id }).length === 0;
+    !busy.has(id) && accounting.query({ name: "jobs", user: id }).length === 0;
   const hasNothing = ({ id }: User): boolean =>
-    (accounting.ask({ name: "user-credit", user: id })?.balance ?? 0) === 0;
+    (accounting.query({ name: "user-credit", user: id })?.balance ?? 0) === 0;
   const hasRested = ({ id }: User): boolean =>
     (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
   return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
@@ -79,7 +79,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
 const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   Math.min(
     ...accounting
-      .ask({ name: "boxes" })
+      .query({ name: "boxes" })
       .filter(({ id, removed }) => id !== box && !removed)
       .map(({ saidAt = 0 }) => saidAt),
   );
@@ -90,9 +90,9 @@ async function busyPeople(
   breathe: () => Promise<void>,
 ): Promise<ReadonlySet<UserId>> {
   const busy = new Set<UserId>([
-    ...accounting.ask({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
-    ...accounting.ask({ name: "payments" }).map(({ user }) => user),
-    ...accounting.ask({ name: "refund-requests" }).flatMap(({ decision, user }) => (decision ? [] : [user])),
+    ...accounting.query({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
+    ...accounting.query({ name: "payments" }).map(({ user }) => user),
+    ...accounting.query({ name: "refund-requests" }).flatMap(({ decision, user }) => (decision ? [] : [user])),
   ]);
   for await (const rows of accounting.outbox(lookedAtAtOnce, breathe))
     for (const { row } of rows) if ("user" in row && row.user !== undefined) busy.add(row.user);

@@ -16,9 +16,9 @@ import { personFile } from "./person-file.ts";
 export interface PrivacyParts {
   readonly data: string;
   readonly box: string;
-  readonly accounting: Pick<Accounting, "ask">;
-  readonly reading: Pick<Reading, "ask">;
-  readonly upkeep: Pick<ScheduledTask, "soon">;
+  readonly accounting: Pick<Accounting, "query">;
+  readonly reading: Pick<Reading, "query">;
+  readonly upkeep: Pick<ScheduledTask, "runNow">;
   readonly clock: Pick<Clock, "now">;
   /** Scans of a person on all boxes that answer. */
   readonly scansOf: (user: UserId) => Promise<readonly Scan[]>;
@@ -35,25 +35,25 @@ export class Privacy {
 
   /** Rows of the ledger from which no name can be deleted. */
   clearRows(): Promise<{ readonly rows: number; readonly last?: number }> {
-    return this.#parts.reading.ask("clearRows");
+    return this.#parts.reading.query("clearRows");
   }
 
   /** Deletes now what is over, without waiting for the next time. */
   applySoon(): void {
-    void this.#parts.upkeep.soon();
+    void this.#parts.upkeep.runNow();
   }
 
   /** End of the last backup that may hold a person who is erased now, ms since 1970. */
   backupsEnd(): number {
     const { accounting, clock } = this.#parts;
-    return daysAfter(clock.now(), accounting.ask({ name: "retention" }).backups);
+    return daysAfter(clock.now(), accounting.query({ name: "retention" }).backups);
   }
 
   /** `accounting`: as the caller may use it. */
   async erase(
     user: User,
     by: Actor,
-    accounting: Pick<Accounting, "ask" | "propose">,
+    accounting: Pick<Accounting, "query" | "execute">,
   ): Promise<{ readonly backupsEnd: number } | Refusal> {
     const { box, data, clock } = this.#parts;
     const rows = await this.#rowsOf(user);
@@ -63,7 +63,7 @@ export class Privacy {
     const erased = await erasePerson(accounting, { user, by, formerLogins, salt: box, now: clock.now() });
     if (isRefusal(erased)) return erased;
     // A backup may be restored before the upkeep has written it.
-    await keepErased(data, accounting.ask({ name: "erasures" }));
+    await keepErased(data, accounting.query({ name: "erasures" }));
     this.applySoon();
     return { backupsEnd: this.backupsEnd() };
   }
@@ -74,14 +74,14 @@ export class Privacy {
     const { id } = user;
     const data = {
       user,
-      cards: accounting.ask({ name: "cards", user: id }),
-      devices: accounting.ask({ name: "queue-tokens", user: id }),
-      browsers: accounting.ask({ name: "sessions", user: id }),
-      clouds: Object.values(accounting.ask({ name: "clouds", user: id })),
-      messages: accounting.ask({ name: "messages", user: id }),
-      waiting: accounting.ask({ name: "jobs", user: id }),
+      cards: accounting.query({ name: "cards", user: id }),
+      devices: accounting.query({ name: "queue-tokens", user: id }),
+      browsers: accounting.query({ name: "sessions", user: id }),
+      clouds: Object.values(accounting.query({ name: "clouds", user: id })),
+      messages: accounting.query({ name: "messages", user: id }),
+      waiting: accounting.query({ name: "jobs", user: id }),
       refunds: refundsOf(accounting, id),
-      payments: accounting.ask({ name: "payments", user: id }),
+      payments: accounting.query({ name: "payments", user: id }),
       scans: await this.#parts.scansOf(id),
       rows: await this.#rowsOf(user),
     };
@@ -89,7 +89,7 @@ export class Privacy {
   }
 
   #rowsOf({ id, login, logins = [] }: User): Promise<readonly Row[]> {
-    return this.#parts.reading.ask(
+    return this.#parts.reading.query(
       "personRows",
       id as UserId,
       [login, ...logins].filter((each) => each !== ""),

@@ -25,7 +25,7 @@ export interface PrivacyUpkeepParts {
   readonly box: BoxId;
   readonly accounting: Pick<
     BoxAccounting,
-    "ask" | "amend" | "forgetTitles" | "follow" | "propose" | "outbox" | "trim"
+    "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim"
   >;
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   readonly kept: Pick<LogFiles, "forget">;
@@ -63,14 +63,14 @@ export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shu
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
   const task = every(everyMs, "delete personal data", () => upkeep.run(), { clock, log });
-  const stopFirst = clock.after(firstAfterMs, () => void task.soon());
+  const stopFirst = clock.after(firstAfterMs, () => void task.runNow());
   // Each box deletes its own copies at once, whichever of them erases a person.
   const lastErasure = (): number =>
-    Math.max(0, ...parts.accounting.ask({ name: "erasures" }).map(({ at }) => at));
+    Math.max(0, ...parts.accounting.query({ name: "erasures" }).map(({ at }) => at));
   let known = lastErasure();
   const unfollow = parts.accounting.follow(({ kind }) => {
     const last = kind === "rows" ? lastErasure() : known;
-    if (last > known) void task.soon();
+    if (last > known) void task.runNow();
     known = last;
   });
   shutdown.add("privacy", () => {
@@ -94,14 +94,14 @@ export class PrivacyUpkeep {
     const now = clock.now();
     if (!this.#parts.isClockRight()) return log.warn("no personal data is deleted: the clock is wrong");
     await this.#parts.repeatErasures();
-    const retention = accounting.ask({ name: "retention" });
-    const erasures = accounting.ask({ name: "erasures" });
+    const retention = accounting.query({ name: "retention" });
+    const erasures = accounting.query({ name: "erasures" });
     const erased = new ErasedPeople(erasures);
     // First the list: a backup may be restored before the rest is done.
     await keepErased(data, erasures);
     await keepErasedBeside(data, erasures);
     const isErased = (id: UserId): boolean => {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       return user?.erasedAt !== undefined && user.closed;
     };
     await forgetInImports(data, isErased);
@@ -116,7 +116,7 @@ export class PrivacyUpkeep {
         if (line === undefined) return false;
         return (
           line.at < daysAgo(now, retention.log) ||
-          [line.event, ...Object.values(line.facts)].some((text) => erased.isIn(text, line.at))
+          [line.event, ...Object.values(line.facts)].some((text) => erased.isMentionedIn(text, line.at))
         );
       },
       () => clock.sleep(0),
@@ -133,7 +133,7 @@ export class PrivacyUpkeep {
       });
       // No backup holds them any more, and no ledger.
       const confirmed = Math.min(
-        ...accounting.ask({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])),
+        ...accounting.query({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])),
       );
       const isOver = ({ at }: Erasure): boolean => daysAfter(at, retention.backups) < now && at <= confirmed;
       await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
@@ -148,9 +148,9 @@ export class PrivacyUpkeep {
   /** Tells the others that this ledger no longer names any user who was erased until then. */
   async #confirm(erasedUpTo: number): Promise<void> {
     const { accounting, box } = this.#parts;
-    const before = accounting.ask({ name: "box", id: box })?.erasedUpTo ?? 0;
+    const before = accounting.query({ name: "box", id: box })?.erasedUpTo ?? 0;
     if (erasedUpTo > before)
-      await accounting.propose({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
+      await accounting.execute({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
   }
 
   async #deleteWords(due: Parameters<typeof dueWords>[1]): Promise<number> {

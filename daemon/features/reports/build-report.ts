@@ -191,7 +191,7 @@ async function jobTable(
     nameOf: namesOf(deps, by, parts.language),
     // People are known by their login; those who left, by their id.
     ...(by === "user"
-      ? { keyOf: (id) => deps.accounting.ask({ name: "user", id: id as UserId })?.login ?? id }
+      ? { keyOf: (id) => deps.accounting.query({ name: "user", id: id as UserId })?.login ?? id }
       : {}),
     ...(before ? { before } : {}),
     ...(late ? { late } : {}),
@@ -207,7 +207,7 @@ function shortened<T extends ReportTable | Refusal>(table: T, limit = Number.MAX
 }
 
 async function printersOf({ accounting, books }: Core) {
-  const names = accounting.ask({ name: "printers" }).map(({ name }) => name);
+  const names = accounting.query({ name: "printers" }).map(({ name }) => name);
   const last = await books.lastPrints(names);
   return names.map((key) => ({ ...noSums, key, ...defined({ last: last[key] }) }));
 }
@@ -231,11 +231,11 @@ function statementOf(deps: Core, parts: TableParts, user: User): ReportTable | R
 function namesOf({ accounting }: Core, by: ReportKey, language: Language): (key: string) => string {
   if (by === "user")
     return (id) => {
-      const user = accounting.ask({ name: "user", id: id as UserId });
+      const user = accounting.query({ name: "user", id: id as UserId });
       return user ? (user.name === user.login ? user.login : `${user.name} (${user.login})`) : "–";
     };
   if (by === "printer")
-    return (name) => accounting.ask({ name: "printer", printer: name as PrinterName })?.title ?? name;
+    return (name) => accounting.query({ name: "printer", printer: name as PrinterName })?.title ?? name;
   if (by === "format" || by === "source")
     return (key) => {
       const word = `report.${by}.${key}`;
@@ -243,7 +243,7 @@ function namesOf({ accounting }: Core, by: ReportKey, language: Language): (key:
     };
   const kind: UnitKind = by;
   const titles = new Map(
-    accounting.ask({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title ?? unit.name]),
+    accounting.query({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title ?? unit.name]),
   );
   return (key) => titles.get(key) ?? key;
 }

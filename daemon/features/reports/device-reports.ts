@@ -82,7 +82,7 @@ function deviceOf(
 ): AlertDevice | Refusal | undefined {
   if (printer !== undefined) return { kind: "printer", name: printer };
   if (box === undefined) return undefined;
-  const found = accounting.ask({ name: "boxes" }).findLast(({ name }) => name === box);
+  const found = accounting.query({ name: "boxes" }).findLast(({ name }) => name === box);
   return found ? { kind: "box", name: found.id } : refuse("no-such-thing", { kind: "box", name: box });
 }
 
@@ -103,9 +103,9 @@ function withNote(
 /** Printers and boxes of today, and the names that people know. */
 function knownDevices({ accounting }: Core) {
   const printers = new Map(
-    accounting.ask({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
+    accounting.query({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
   );
-  const boxes = new Map(accounting.ask({ name: "boxes" }).map((box) => [box.id as string, box]));
+  const boxes = new Map(accounting.query({ name: "boxes" }).map((box) => [box.id as string, box]));
   const devices: AlertDevice[] = [
     ...[...printers.keys()].map((name) => ({ kind: "printer", name }) as const),
     ...[...boxes.values()].flatMap(({ id, removed }) =>

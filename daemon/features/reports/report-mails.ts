@@ -27,7 +27,7 @@ export async function mailDue(deps: ReportSources): Promise<void> {
   const trust = time.trust();
   // A clock that was set forward would end a period that has not begun.
   if (!mailer.isSetUp || (!trust.trusted && trust.byMs !== undefined)) return;
-  for (const mail of accounting.ask({ name: "report-mails" })) {
+  for (const mail of accounting.query({ name: "report-mails" })) {
     const first = lastEnded(mail.span, clock.now(), mail.zone);
     if (!isToSend(mail, first, clock.now())) continue;
     await deps.catchUp();
@@ -44,10 +44,10 @@ export async function mailDue(deps: ReportSources): Promise<void> {
         mail: mail.id,
         first,
       } as const;
-      const claimed = await accounting.propose({ ...claim, ...defined({ upTo }) });
+      const claimed = await accounting.execute({ ...claim, ...defined({ upTo }) });
       if (isRefusal(claimed) || !claimed.mine) continue;
       await sendAll(deps, mails);
-      await accounting.propose({ ...claim, isOver: true });
+      await accounting.execute({ ...claim, isOver: true });
     } catch (error) {
       // The others are due all the same; this one is tried again.
       log.error("a report was not mailed", { mail: mail.id, error });
@@ -140,9 +140,9 @@ async function recipientsOf(deps: Core, mail: ReportMail): Promise<readonly Reci
 }
 
 function headsOf(deps: Core): Recipient[] {
-  return deps.accounting.ask({ name: "units", kind: "department" }).flatMap(({ unit }) => {
+  return deps.accounting.query({ name: "units", kind: "department" }).flatMap(({ unit }) => {
     const head =
-      unit.manager === undefined ? undefined : deps.accounting.ask({ name: "user", id: unit.manager });
+      unit.manager === undefined ? undefined : deps.accounting.query({ name: "user", id: unit.manager });
     if (head?.email === undefined || head.closed) return [];
     return [{ to: head.email, language: languageFor(deps, head), department: unit.name }];
   });

@@ -1,6 +1,5 @@
 // The parts of a box from which reports are built.
+import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
-import type { ReportsNeeds } from "./service.ts";
 
-/** What is needed to build a report. */
-export type ReportSources = Core & Pick<ReportsNeeds, "cluster">;
+export type ReportSources = Core & { readonly cluster: Pick<Cluster, "view"> };

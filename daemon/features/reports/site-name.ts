@@ -7,9 +7,9 @@ const mostSites = 3;
 /** The sites' own names; without any, that of the only box. "": there is none. */
 export async function siteName({ accounting, config }: Pick<Core, "accounting" | "config">): Promise<string> {
   const sites = accounting
-    .ask({ name: "units", kind: "site" })
+    .query({ name: "units", kind: "site" })
     .flatMap(({ unit }) => (unit.closed ? [] : [unit.title ?? unit.name]));
   if (sites.length > 0) return sites.length > mostSites ? "" : sites.join(", ");
-  const boxes = accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed);
+  const boxes = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   return boxes.length > 1 ? "" : config.box.name;
 }

@@ -52,7 +52,7 @@ function liveEntries(
   language: Language,
 ) {
   return deps.accounting
-    .ask({ name: "jobs", user: user.id })
+    .query({ name: "jobs", user: user.id })
     .filter(({ createdAt }) => createdAt >= from && createdAt < to)
     .filter(
       (job) =>
@@ -75,7 +75,7 @@ const settingBehind: Readonly<Record<string, TimelineEntry["remedy"]>> = {
 };
 
 const printersOf = ({ accounting }: Core, { queue }: Job): readonly string[] =>
-  accounting.ask({ name: "queue", queue })?.printers ?? [];
+  accounting.query({ name: "queue", queue })?.printers ?? [];
 
 const numbered = (deps: Core, { number, spoolBox }: Pick<Job, "number" | "spoolBox">): string =>
   [number, boxOf(deps, spoolBox).box].filter((part) => part !== undefined).join("@");
@@ -118,7 +118,7 @@ const lackSentence = ({ currency }: Core, language: Language, amount: number): s
 
 /** Amount by which a price exceeds the credit now. */
 function missing({ accounting }: Core, user: User, price = 0): number {
-  const userCredit = accounting.ask({ name: "user-credit", user: user.id });
+  const userCredit = accounting.query({ name: "user-credit", user: user.id });
   return userCredit?.limited ? Math.max(0, price - userCredit.spendable) : 0;
 }
 
@@ -165,7 +165,7 @@ function endedEntry(deps: Core, user: User, row: JobRow, language: Language): Ti
 /** Entry of an attempt. Its title comes from the job, or from the row of its end. */
 function attemptEntry(deps: ReportsContext, user: User, row: AttemptRow, language: Language): TimelineEntry {
   const { id, at, job: about, printer, refusal, reason } = row;
-  const job = about && deps.accounting.ask({ name: "job", id: about });
+  const job = about && deps.accounting.query({ name: "job", id: about });
   const of = job ?? (about && deps.books.endedJob(about as JobId));
   const lacked = Number(refusal?.with?.["missing"] ?? 0);
   const why =

@@ -17,7 +17,7 @@ import { scannerView, scanningView, scanView, seenScans } from "./views.ts";
 import { removeScanner, saveScanner, saveScanning } from "./scan-setup.ts";
 
 export const handlers: Handlers<typeof routes, ScansContext> = {
-  "GET /api/v1/scanning": (deps) => scanningView(deps, deps.accounting.ask({ name: "scanning" })),
+  "GET /api/v1/scanning": (deps) => scanningView(deps, deps.accounting.query({ name: "scanning" })),
 
   "PUT /api/v1/scanning": async (deps, { by, body }) => {
     const scanning = await saveScanning(deps, body, by);
@@ -35,7 +35,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
   "POST /api/v1/scanning/trial": async (deps, { body }) => {
     const user = personOf(deps, body.login);
     if (isRefusal(user)) return user;
-    const { folder } = deps.accounting.ask({ name: "scanning" });
+    const { folder } = deps.accounting.query({ name: "scanning" });
     if (!folder) return refuse("scan-not-delivered", { detail: "folder-off" });
     const outcome = await deps.scans.trial(user, folder);
     return "name" in outcome
@@ -66,7 +66,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
       scans: scans.map(scanView),
       unclaimed: unclaimed.map(scanView),
       targets: [...deps.scans.targets(me.id)],
-      mailBytes: deps.accounting.ask({ name: "scanning" }).mailBytes,
+      mailBytes: deps.accounting.query({ name: "scanning" }).mailBytes,
     };
   },
 
@@ -132,7 +132,7 @@ async function acted(
 
 function personOf({ accounting }: Core, typed: string): User | Refusal {
   return (
-    accounting.ask({ name: "user-by-login", login: typed }) ??
+    accounting.query({ name: "user-by-login", login: typed }) ??
     refuse("no-such-thing", { kind: "user", name: typed })
   );
 }

@@ -28,7 +28,7 @@ async function takeFax(deps: ScansContext, raw: Buffer, address: string, faxTo: 
   if (!maySendFaxes(accounting, owner, scanner.name)) return "no-right";
   const [fax, more] = (await readMail(raw)).documents;
   if (!fax || more || sniff(fax.content) !== "image/tiff") return "no-tiff";
-  if (fax.content.length > accounting.ask({ name: "scanning" }).mailBytes) return "too-large";
+  if (fax.content.length > accounting.query({ name: "scanning" }).mailBytes) return "too-large";
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield fax.content;
   };

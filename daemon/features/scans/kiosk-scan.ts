@@ -30,7 +30,7 @@ export function startKioskScan(
 }
 
 export function kioskScanView(deps: ScansContext, terminal: TerminalName, language: Language): KioskScanView {
-  const scanning = deps.accounting.ask({ name: "scanning" });
+  const scanning = deps.accounting.query({ name: "scanning" });
   const user = deps.scans.signedIn(terminal);
   const scanners = scannersAt(deps, terminal).map(({ name, title }) => ({ name, ...defined({ title }) }));
   if (user === undefined) return { scanners, targets: [], mailBytes: scanning.mailBytes };
@@ -77,7 +77,7 @@ function costOf(
   { accounting }: Core,
   { scanner, user, pages }: TerminalScan,
 ): Pick<KioskScanView, "price" | "counted"> {
-  const price = accounting.ask({ name: "scan-price", copier: scanner as string as CopierName, user, pages });
+  const price = accounting.query({ name: "scan-price", copier: scanner as string as CopierName, user, pages });
   return { price, ...defined({ counted: countsScans(accounting, scanner, true) || undefined }) };
 }
 

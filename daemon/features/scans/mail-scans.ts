@@ -17,7 +17,7 @@ export async function scannerOf(
   const near = origin && (await scans.scannerAt(origin.address.replace(/^::ffff:/, "")));
   if (near) return near;
   const named = accounting
-    .ask({ name: "scanning" })
+    .query({ name: "scanning" })
     .scanners.find(({ mail }) => mail !== undefined && mail.toLowerCase() === from);
   if (!named) return undefined;
   const proven = await proof();

@@ -25,7 +25,7 @@ export interface ScansOfPerson {
 export interface PersonalScansParts {
   readonly scans: Pick<Scans, "of" | "claimable" | "assign" | "keep" | "removeSoon" | "send" | "read">;
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   /** Absent: this box works alone. */
   readonly others?:
     | {
@@ -82,9 +82,9 @@ export class PersonalScans {
     };
     const asked = { scan: query.get("scan") as ScanId, ...defined({ act }) };
     const user = query.get("user") as UserId;
-    if (accounting.ask({ name: "box", id: node as BoxId })?.role !== "observer") return { user, ...asked };
-    const person = accounting.ask({ name: "user", id: user });
-    const session = accounting.ask({ name: "session", id: tokenHash(shown) });
+    if (accounting.query({ name: "box", id: node as BoxId })?.role !== "observer") return { user, ...asked };
+    const person = accounting.query({ name: "user", id: user });
+    const session = accounting.query({ name: "session", id: tokenHash(shown) });
     const isShown =
       person !== undefined &&
       session?.user === user &&
@@ -146,7 +146,7 @@ export class PersonalScans {
     const { accounting, box: own, others } = this.#parts;
     if (!others) return [];
     return accounting
-      .ask({ name: "boxes" })
+      .query({ name: "boxes" })
       .flatMap(({ id, removed }) => (id === own || removed || others.neighbours.of(id)?.silent ? [] : [id]));
   }
 

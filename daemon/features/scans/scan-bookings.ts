@@ -13,7 +13,7 @@ import type { Scans } from "./scans.ts";
 export interface ScanBookingsParts {
   readonly store: ScanStore;
   readonly scans: Pick<Scans, "follow">;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly nextNumber: () => Promise<number>;
   /** Word for scans or faxes in lists. */
@@ -33,7 +33,7 @@ export class ScanBookings {
   constructor(parts: ScanBookingsParts) {
     this.#parts = parts;
     this.#task = every(againMs, "book scans", () => this.#book(), parts);
-    this.#unfollow = parts.scans.follow(() => void this.#task.soon());
+    this.#unfollow = parts.scans.follow(() => void this.#task.runNow());
   }
 
   async close(): Promise<void> {
@@ -56,7 +56,7 @@ export class ScanBookings {
       if (!countsScans(accounting, scanner, isFromTerminal)) {
         const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
         const booked = await accounting
-          .propose({
+          .execute({
             name: "book-copies" as const,
             by: { kind: "box" as const, name: box },
             copier: scanner as string as CopierName,

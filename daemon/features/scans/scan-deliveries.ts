@@ -17,7 +17,7 @@ import { secondMs } from "../../domain/time-units.ts";
 
 export interface ScanDeliveriesParts {
   readonly store: ScanStore;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
   readonly secrets: Pick<Secrets, "unseal">;
   readonly language: () => Language;
@@ -60,7 +60,7 @@ export class ScanDeliveries {
   }
 
   soon(): void {
-    void this.#task.soon();
+    void this.#task.runNow();
   }
 
   async close(): Promise<void> {
@@ -118,13 +118,13 @@ export class ScanDeliveries {
     return (
       this.#halt !== undefined &&
       this.#halt.until > clock.now() &&
-      this.#halt.version === accounting.ask({ name: "scanning" }).version
+      this.#halt.version === accounting.query({ name: "scanning" }).version
     );
   }
 
   async #deliver(scan: Scan): Promise<void> {
     const { accounting, store, log } = this.#parts;
-    const user = scan.owner && accounting.ask({ name: "user", id: scan.owner });
+    const user = scan.owner && accounting.query({ name: "user", id: scan.owner });
     if (!user || scan.to === "portal") return void (await store.change(scan.id, { nextAt: undefined }));
     const outcome = scan.to === "folder" ? await this.#file(scan, user) : await this.#mail(scan, user);
     if ("problem" in outcome) return this.#failed(scan, outcome);
@@ -139,7 +139,7 @@ export class ScanDeliveries {
     const until = clock.now() + pause;
     log.warn("a scan was not delivered", { scan: id, problem, told });
     if (ofServer.has(problem))
-      this.#halt = { until, problem, version: accounting.ask({ name: "scanning" }).version };
+      this.#halt = { until, problem, version: accounting.query({ name: "scanning" }).version };
     await store.change(id, { problem, tries: tries + 1, nextAt: isLasting(problem) ? undefined : until });
     // Scans that wait for the same server have the same reason.
     if (!ofServer.has(problem)) return;
@@ -153,7 +153,7 @@ export class ScanDeliveries {
   }
 
   async #file(scan: Scan, user: User): Promise<FolderOutcome> {
-    const { folder } = this.#parts.accounting.ask({ name: "scanning" });
+    const { folder } = this.#parts.accounting.query({ name: "scanning" });
     if (!folder) return { problem: "folder-off", told: "" };
     const name = deliveredName(scan, this.#languageOf(user));
     return this.#toFolder(folder, user, {
@@ -179,7 +179,7 @@ export class ScanDeliveries {
     const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
     const to = faxTo ?? user.email;
     if (!to) return { problem: "mail-missing", told: "" };
-    if (scan.bytes > accounting.ask({ name: "scanning" }).mailBytes)
+    if (scan.bytes > accounting.query({ name: "scanning" }).mailBytes)
       return { problem: "mail-large", told: "" };
     const pieces: Uint8Array[] = [];
     for await (const piece of store.read(scan.id)) pieces.push(piece);

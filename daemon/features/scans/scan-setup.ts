@@ -17,12 +17,12 @@ export async function saveScanning(
   { folder, version, ...changes }: ScanningSettings,
   by: Actor,
 ): Promise<Scanning | Refusal> {
-  const { version: _version, folder: before, ...kept } = core.accounting.ask({ name: "scanning" });
+  const { version: _version, folder: before, ...kept } = core.accounting.query({ name: "scanning" });
   if (folder && isElsewhere(before, folder))
     return refuse("bad-input", { field: "password", detail: "missing" });
   const folderNow = folder ? folderOf(core, before, folder) : before;
   const scanning = { ...kept, ...changes, ...defined({ folder: folderNow }) };
-  return core.accounting.propose({
+  return core.accounting.execute({
     name: "set-scanning",
     by,
     scanning,
@@ -37,7 +37,7 @@ export async function saveScanner(
   { password, ...changes }: ScannerSettings,
   by: Actor,
 ): Promise<Scanner | Refusal> {
-  const { version = 0, ...scanning } = core.accounting.ask({ name: "scanning" });
+  const { version = 0, ...scanning } = core.accounting.query({ name: "scanning" });
   const before = scanning.scanners.find((each) => each.name === name);
   const ftpHash =
     password === undefined ? before?.ftpHash : password === "" ? "" : await core.secrets.hashSecret(password);
@@ -48,7 +48,7 @@ export async function saveScanner(
   const scanners = [...scanning.scanners.filter((each) => each !== before), scanner].sort((a, b) =>
     a.name < b.name ? -1 : 1,
   );
-  const set = await core.accounting.propose({
+  const set = await core.accounting.execute({
     name: "set-scanning",
     by,
     scanning: { ...scanning, scanners },
@@ -62,10 +62,10 @@ export async function removeScanner(
   name: ScannerName,
   by: Actor,
 ): Promise<{ done: true } | Refusal> {
-  const { version = 0, ...scanning } = core.accounting.ask({ name: "scanning" });
+  const { version = 0, ...scanning } = core.accounting.query({ name: "scanning" });
   const scanners = scanning.scanners.filter((each) => each.name !== name);
   if (scanners.length === scanning.scanners.length) return refuse("no-such-thing", { kind: "scanner", name });
-  const set = await core.accounting.propose({
+  const set = await core.accounting.execute({
     name: "set-scanning",
     by,
     scanning: { ...scanning, scanners },

@@ -7,14 +7,14 @@ import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { type GroupedPrinter, judgeRight } from "../../domain/right.ts";
 import { type Scanner, type ScanTarget, targetsOf, usualTarget } from "../../domain/scan.ts";
 
-type State = Pick<Accounting, "ask">;
+type State = Pick<Accounting, "query">;
 
 const copierOf = (accounting: State, name: string): Copier | undefined =>
-  accounting.ask({ name: "copiers" }).find((copier) => copier.name === name);
+  accounting.query({ name: "copiers" }).find((copier) => copier.name === name);
 
 /** Lists the scanners. Each takes the title, address and terminal that it lacks from the copier of the same name. */
 export const scannersOf = (accounting: State): readonly Scanner[] =>
-  accounting.ask({ name: "scanning" }).scanners.map((scanner) => {
+  accounting.query({ name: "scanning" }).scanners.map((scanner) => {
     const copier = copierOf(accounting, scanner.name);
     return copier
       ? {
@@ -35,27 +35,27 @@ export function countsScans(accounting: State, name: string, isFromTerminal: boo
 /** Printer whose rights hold at a scanner: that of its copier, else the one of its name. */
 function machineOf(accounting: State, scanner: string): GroupedPrinter {
   const printer = copierOf(accounting, scanner)?.printer;
-  return (printer && accounting.ask({ name: "printer", printer })) ?? { name: scanner as PrinterName };
+  return (printer && accounting.query({ name: "printer", printer })) ?? { name: scanner as PrinterName };
 }
 
 /** Says whether a user's groups may send Internet faxes from a scanner. */
 export function maySendFaxes(accounting: State, user: UserId, scanner: string): boolean {
-  const groups = accounting.ask({ name: "user", id: user })?.groups ?? [];
-  return judgeRight(accounting.ask({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner))
+  const groups = accounting.query({ name: "user", id: user })?.groups ?? [];
+  return judgeRight(accounting.query({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner))
     .allowed;
 }
 
 /** Destinations that a user may choose, at a scanner by the rights of the printer that is the same machine. */
 export function targetsAt(accounting: State, user: UserId, scanner?: string): readonly ScanTarget[] {
   const machine = scanner === undefined ? undefined : machineOf(accounting, scanner);
-  const groups = accounting.ask({ name: "user", id: user })?.groups;
-  return targetsOf(accounting.ask({ name: "scanning" }), accounting.ask({ name: "rights" }), groups, machine);
+  const groups = accounting.query({ name: "user", id: user })?.groups;
+  return targetsOf(accounting.query({ name: "scanning" }), accounting.query({ name: "rights" }), groups, machine);
 }
 
 /** Destination that the settings give a user there; undefined: they may not scan. */
 export const targetAt = (accounting: State, user: UserId, scanner?: string): ScanTarget | undefined =>
   usualTarget(
-    accounting.ask({ name: "scanning" }),
+    accounting.query({ name: "scanning" }),
     targetsAt(accounting, user, scanner),
-    accounting.ask({ name: "user", id: user })?.groups,
+    accounting.query({ name: "user", id: user })?.groups,
   );

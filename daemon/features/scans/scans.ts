@@ -18,7 +18,7 @@ import { dayMs, minuteMs } from "../../domain/time-units.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
   readonly store: ScanStore;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly visits: Pick<TerminalVisits, "lately" | "follow">;
   /** Looks into a document, for the number of its pages. */
   readonly inspect: (
@@ -82,7 +82,7 @@ export class Scans {
     this.#deliveries = new ScanDeliveries(parts);
     this.#upkeep = every(10 * minuteMs, "old scans", () => this.#forgetOld(), parts);
     this.#unfollow = parts.visits.follow((terminal, user) => void this.#near(terminal, user));
-    void this.#upkeep.soon();
+    void this.#upkeep.runNow();
     this.#resumed = this.#resume();
   }
 
@@ -346,7 +346,7 @@ export class Scans {
     const { accounting, store, clock, keepDays } = this.#parts;
     for (const { id, at, owner, arrived, nextAt, leavingSince } of store.list()) {
       const days = nextAt !== undefined && !arrived ? Math.max(mostWaitingDays, keepDays()) : keepDays();
-      const user = owner && accounting.ask({ name: "user", id: owner });
+      const user = owner && accounting.query({ name: "user", id: owner });
       const isGone = owner !== undefined && (!user || user.erasedAt !== undefined);
       const isLeft = leavingSince !== undefined && clock.now() - leavingSince > undoMs;
       if (isGone) await store.destroy(id);

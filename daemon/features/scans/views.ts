@@ -11,7 +11,7 @@ export const seenScans = ({
   accounting,
 }: ScansContext): readonly { readonly scan: Scan; readonly login: string | undefined }[] =>
   scans.all().flatMap((scan) => {
-    const login = scan.owner && accounting.ask({ name: "user", id: scan.owner })?.login;
+    const login = scan.owner && accounting.query({ name: "user", id: scan.owner })?.login;
     return scan.owner === undefined || login ? [{ scan, login }] : [];
   });
 

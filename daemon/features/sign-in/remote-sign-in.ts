@@ -24,7 +24,7 @@ export interface SignInRequest extends SignInProof {
 }
 
 export interface RemoteSignInParts {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly signIn: Pick<SignIn, "byPassword">;
   readonly secondFactors: Pick<SecondFactors, "check">;
   readonly providers: Pick<ProviderSignIn, "check" | "entryOf">;
@@ -63,7 +63,7 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
     if (refused) return { body: refused };
     const by = { kind: "user", name: user.login } as const;
     const opened = { hash, address, agent, ...defined({ oldest }), ...proof };
-    return { body: await accounting.propose({ name: "open-session", by, user: user.id, ...opened }) };
+    return { body: await accounting.execute({ name: "open-session", by, user: user.id, ...opened }) };
   });
   peers.serve(answerPath, async ({ body }) => {
     const { provider, origin, proof, query, form } = await readJson<ReceivedAnswer>(body);

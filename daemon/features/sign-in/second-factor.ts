@@ -13,7 +13,7 @@ import { appAddress, fromBase32, periodOf, toBase32 } from "./totp.ts";
 import { SignInAttempts } from "../../sign-in-attempts.ts";
 
 interface Parts {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal">;
   readonly clock: Clock;
   readonly random: Random;
@@ -53,12 +53,12 @@ export class SecondFactors {
   }
 
   isOn(user: UserId): boolean {
-    return this.#parts.accounting.ask({ name: "second-factor", user }) !== undefined;
+    return this.#parts.accounting.query({ name: "second-factor", user }) !== undefined;
   }
 
   /** undefined: the code is right, or none is needed. */
   async check({ id }: Pick<User, "id">, code: string | undefined): Promise<Refusal | undefined> {
-    const factor = this.#parts.accounting.ask({ name: "second-factor", user: id });
+    const factor = this.#parts.accounting.query({ name: "second-factor", user: id });
     if (!factor) return undefined;
     if (code === undefined || code.trim() === "") return refuse("second-factor-needed");
     const account = { subject: `factor.${id}`, limit: triesPerAccount };
@@ -92,7 +92,7 @@ export class SecondFactors {
       toBase32(random.bytes(secretBytes)).slice(0, recoveryLetters).toLowerCase(),
     );
     const recovery = codes.map((each) => secrets.mac(`recovery ${user.id} ${each}`));
-    const set = await accounting.propose({
+    const set = await accounting.execute({
       name: "set-second-factor",
       by,
       user: user.id,
@@ -115,7 +115,7 @@ export class SecondFactors {
     const key = `${user} ${isRecovery ? hash : period}`;
     if (this.#usedHere.has(key) || (!isRecovery && (period === undefined || period <= last))) return false;
     const by = { kind: "box", name: box } as const;
-    const spent = await accounting.propose({
+    const spent = await accounting.execute({
       name: "spend-second-factor",
       by,
       user,

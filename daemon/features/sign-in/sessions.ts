@@ -34,7 +34,7 @@ export async function openSession(
   const token = deps.secrets.newToken();
   const id = deps.secrets.tokenHash(token);
   const now = deps.clock.now();
-  const open = deps.accounting.ask({ name: "sessions", user: user.id });
+  const open = deps.accounting.query({ name: "sessions", user: user.id });
   const oldest =
     open.find((session) => isOver(session, now)) ?? (open.length >= mostBrowsers ? open[0] : undefined);
   const by: Actor = { kind: "user", name: user.login };
@@ -52,7 +52,7 @@ export async function openSession(
   // Opened elsewhere it is looked at here once more: the next request is to find it.
   const outcome = isRefusal(there)
     ? there
-    : await deps.accounting.propose(
+    : await deps.accounting.execute(
         there
           ? { name: "see-session", by, hash: id }
           : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
@@ -64,15 +64,15 @@ export async function openSession(
 
 /** Ends the sessions of a user, except for the browser that asks. */
 export async function endSessions(deps: Core, user: User, by: Actor, except?: string): Promise<void> {
-  for (const { id } of deps.accounting.ask({ name: "sessions", user: user.id }))
-    if (id !== except) await deps.accounting.propose({ name: "end-session", by, hash: id });
+  for (const { id } of deps.accounting.query({ name: "sessions", user: user.id }))
+    if (id !== except) await deps.accounting.execute({ name: "end-session", by, hash: id });
 }
 
 /** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
 export const sessionView = (deps: Core & SessionService, user: User, session: string): SessionView => {
   const { login, name, language } = user;
   // A user who comes from a request has lost the roles that lack their second factor.
-  const known = deps.accounting.ask({ name: "user", id: user.id }) ?? user;
+  const known = deps.accounting.query({ name: "user", id: user.id }) ?? user;
   const isMissing = needsSecondFactor(deps, known);
   return {
     login,

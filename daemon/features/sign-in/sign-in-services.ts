@@ -40,7 +40,7 @@ export async function setProvider(
   by: Actor,
 ): Promise<IdentityProvider | Refusal> {
   const { metadata, secret, version, kind: typedKind, ...typed } = change;
-  const before = deps.accounting.ask({ name: "provider", provider: name });
+  const before = deps.accounting.query({ name: "provider", provider: name });
   const described = metadata === undefined || metadata === "" ? {} : readMetadata(metadata);
   if (!described) return refuse("bad-input", { field: "metadata", detail: "metadata" });
   const given = { ...typed, ...described };
@@ -57,7 +57,7 @@ export async function setProvider(
   const refused =
     misfit(wanted) ?? (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
   if (refused) return refused;
-  return deps.accounting.propose({
+  return deps.accounting.execute({
     name: "set-provider",
     by,
     provider: {
@@ -77,11 +77,11 @@ export async function removeProvider(
   provider: ProviderName,
   by: Actor,
 ): Promise<Outcome<"remove-provider">> {
-  if (!accounting.ask({ name: "provider", provider }))
+  if (!accounting.query({ name: "provider", provider }))
     return refuse("no-such-thing", { kind: "provider", name: provider });
-  const removed = await accounting.propose({ name: "remove-provider", by, provider });
+  const removed = await accounting.execute({ name: "remove-provider", by, provider });
   if (isRefusal(removed)) return removed;
-  for (const { id } of accounting.ask({ name: "sessions-of-ticket", provider }))
-    await accounting.propose({ name: "end-session", by, hash: id });
+  for (const { id } of accounting.query({ name: "sessions-of-ticket", provider }))
+    await accounting.execute({ name: "end-session", by, hash: id });
   return removed;
 }

@@ -31,7 +31,7 @@ export interface SignIn {
 }
 
 export interface SignInParts {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly secrets: Pick<Secrets, "cardIndexes" | "codeIndexes" | "verifySecret" | "bucket">;
   readonly clock: Clock;
   readonly box: BoxId;
@@ -53,7 +53,7 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
   /** Only what proves the whole person forgives. */
   const proved = async (user: User | Refusal, whole: boolean): Promise<User | Refusal> => {
     if (isRefusal(user)) return user;
-    const now = accounting.ask({ name: "user", id: user.id });
+    const now = accounting.query({ name: "user", id: user.id });
     if (!now || !isPresent(now, clock.now())) return refuse("account-closed");
     if (whole) await tries.forgive(account(user).subject);
     return user;
@@ -75,7 +75,7 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
 
   /** A directory may have a person of the same login: an administrator with a password of this box still signs in. */
   const withOwnPassword = (login: string): User | undefined => {
-    const user = accounting.ask({ name: "user-by-login", login });
+    const user = accounting.query({ name: "user-by-login", login });
     return user?.password === undefined ? undefined : user;
   };
 
@@ -85,7 +85,7 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
     proves: (user: User | undefined) => Promise<User | Refusal | undefined>,
   ): Promise<User | Refusal> => {
     const name = loginOf(login);
-    const user = accounting.ask({ name: "user-by-name", typed: login }) ?? withOwnPassword(login);
+    const user = accounting.query({ name: "user-by-name", typed: login }) ?? withOwnPassword(login);
     // An unknown login locks like any other: otherwise five tries would tell which ones exist.
     const counted = user
       ? account(user)
@@ -109,22 +109,22 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
       }),
 
     byCard: async (number, place) => {
-      const user = accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
+      const user = accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
       const until = user && tries.locked([account(user)]);
       if (until !== undefined) return refuse("locked", { until });
       const found = await proved(await tries.attempt(here(place), () => user), user?.pin === undefined);
       const card =
         isRefusal(found) &&
         found.refused === "sign-in-failed" &&
-        accounting.ask({ name: "card", indexes: secrets.cardIndexes(number) });
+        accounting.query({ name: "card", indexes: secrets.cardIndexes(number) });
       return card && card.endsAt !== undefined ? refuse("card-ended", { until: card.endsAt }) : found;
     },
 
     byCode: async (code, place) => {
-      const found = accounting.ask({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
+      const found = accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
       // Codes of visits are as long as their own number asks.
       const longEnough =
-        found?.visit !== undefined || code.length >= codeDigits(accounting.ask({ name: "user-count" }));
+        found?.visit !== undefined || code.length >= codeDigits(accounting.query({ name: "user-count" }));
       const user = longEnough ? found : undefined;
       // A locked user's code is answered like an unknown one: "locked" would tell a guesser that it exists.
       const usable = user && tries.locked([account(user)]) === undefined ? user : undefined;

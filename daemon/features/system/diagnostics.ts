@@ -34,7 +34,7 @@ export async function packDiagnostics(deps: SystemContext, language: Language): 
 const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
 
 const printersOf = ({ accounting }: Core, conditions: readonly { readonly name: string }[]): object[] =>
-  accounting.ask({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
+  accounting.query({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
     ...printer,
     condition: conditions.find(({ name }) => name === printer.name),
   }));

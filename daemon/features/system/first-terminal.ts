@@ -26,16 +26,16 @@ export async function setUpFirstTerminal(
     if (!found) return { restarts: false };
     // A terminal named after its printer: there is no other yet.
     const place = { name: printer as string as TerminalName, printers: [printer] };
-    const made = await deps.accounting.propose({ name: "set-terminal", by, terminal: place });
+    const made = await deps.accounting.execute({ name: "set-terminal", by, terminal: place });
     if (isRefusal(made)) return made;
     const { driver, vendorId, productId, serialNumber, port } = found;
     const device = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
     const given = await giveDevice(deps, { terminal: place.name, by: by.name, language }, device);
     return isRefusal(given) ? given : { terminal: place.name, restarts: false };
   }
-  const known = deps.accounting.ask({ name: "terminals" }).find(({ name }) => name === reader);
+  const known = deps.accounting.query({ name: "terminals" }).find(({ name }) => name === reader);
   const printers = [...new Set([...(known?.printers ?? []), printer])];
-  const terminal = await deps.accounting.propose({
+  const terminal = await deps.accounting.execute({
     name: "set-terminal",
     by,
     terminal: { name: reader, printers },

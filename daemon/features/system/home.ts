@@ -8,9 +8,9 @@ import type { BoxStatus } from "./status.ts";
 type Step = readonly [what: Extract<Key, `home.next.${string}`>, command: string];
 
 export function home(deps: Core, status: BoxStatus, language: Language): string {
-  const queues = deps.accounting.ask({ name: "queues" }).map((queue) => queue.name);
-  const printers = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
-  const terminals = deps.accounting.ask({ name: "terminals" }).map((terminal) => terminal.name);
+  const queues = deps.accounting.query({ name: "queues" }).map((queue) => queue.name);
+  const printers = deps.accounting.query({ name: "printers" }).map((printer) => printer.name);
+  const terminals = deps.accounting.query({ name: "terminals" }).map((terminal) => terminal.name);
   const none = say(language, "home.none");
   const list = (names: readonly string[]): string =>
     names.length === 0
@@ -54,7 +54,7 @@ export function home(deps: Core, status: BoxStatus, language: Language): string 
 
 /** The three commands that bring the box nearest to a printed page. */
 function nextSteps(deps: Core): Step[] {
-  const ask = deps.accounting.ask.bind(deps.accounting);
+  const ask = deps.accounting.query.bind(deps.accounting);
   const [printer] = ask({ name: "printers" });
   const [queue] = ask({ name: "queues" });
   const [terminal] = ask({ name: "terminals" });

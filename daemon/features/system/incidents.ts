@@ -24,7 +24,7 @@ export function watchIncidents(deps: SystemContext): { stop(): Promise<void> } {
   let cancel = (): void => undefined;
   const again = (): void => {
     cancel();
-    cancel = deps.clock.after(settleMs, () => void task.soon());
+    cancel = deps.clock.after(settleMs, () => void task.runNow());
   };
   const unfollow = deps.printers.follow(again);
   return {
@@ -40,9 +40,9 @@ export function watchIncidents(deps: SystemContext): { stop(): Promise<void> } {
 export async function reportIncidents(deps: SystemContext, seen: Map<string, number>): Promise<boolean> {
   const { accounting, box, clock } = deps;
   // Without a mail server and without other boxes the reports would reach no reader.
-  if (!deps.mailer.isSetUp && accounting.ask({ name: "boxes" }).length < 2) return false;
+  if (!deps.mailer.isSetUp && accounting.query({ name: "boxes" }).length < 2) return false;
   const now = await incidentsOf(deps);
-  const known = accounting.ask({ name: "incidents" });
+  const known = accounting.query({ name: "incidents" });
   const isMine = (incident: Incident | undefined): boolean => incident?.boxes?.includes(box) ?? false;
   const changed = [
     ...[...now]
@@ -55,7 +55,7 @@ export async function reportIncidents(deps: SystemContext, seen: Map<string, num
     const since = seen.get(id) ?? clock.monotonic();
     seen.set(id, since);
     if (clock.monotonic() - since < settleMs) continue;
-    await accounting.propose({
+    await accounting.execute({
       name: "report-incident",
       by: { kind: "box", name: box },
       box,

@@ -80,7 +80,7 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     updates,
     address: () => settings.wanted.updates.server,
     // A removed box has no turn to update.
-    boxes: () => accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed),
+    boxes: () => accounting.query({ name: "boxes" }).filter(({ removed }) => !removed),
   });
   shutdown.add("updates", fromServer.stop);
   return service;

@@ -23,7 +23,7 @@ export async function settingsView(deps: Core, language: Language): Promise<Sett
 
 /** A shared setting as it is in force, which another box may have set; an observer cannot change it. */
 function inForce(deps: Core, state: SettingState): SettingState {
-  const notices = isShared(state.name) ? deps.accounting.ask({ name: "notices" }) : undefined;
+  const notices = isShared(state.name) ? deps.accounting.query({ name: "notices" }) : undefined;
   if (!notices) return state;
   const name = state.name.replace("messages.", "");
   const event = name === "creditLow" ? "credit-low" : (name as NoticeEvent);

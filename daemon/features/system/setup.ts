@@ -26,7 +26,7 @@ export interface Setup {
 export interface SetupParts {
   readonly data: string;
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -39,7 +39,7 @@ const length = 10;
 export async function openSetup({ data, box, accounting, clock, random }: SetupParts): Promise<Setup> {
   const directory = join(data, "secrets");
   const file = join(directory, "setup-code");
-  const isOpen = (): boolean => accounting.ask({ name: "claimed" }) === undefined;
+  const isOpen = (): boolean => accounting.query({ name: "claimed" }) === undefined;
   let code: string | undefined;
   if (isOpen()) {
     await mkdir(directory, { recursive: true, mode: 0o700 });

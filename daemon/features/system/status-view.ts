@@ -29,7 +29,7 @@ export function statusView(deps: Core, status: BoxStatus): StatusView {
     clock: clockView(status.clock),
     engines: [...engines],
     jobs: jobCounts(deps),
-    users: deps.accounting.ask({ name: "user-count" }),
+    users: deps.accounting.query({ name: "user-count" }),
     printers: printers.map(({ name, state, reasons }) => ({ name, state, reasons: [...reasons] })),
     devices: devices.map(({ name, kind, state }) => ({ name, kind, state })),
   };
@@ -38,10 +38,10 @@ export function statusView(deps: Core, status: BoxStatus): StatusView {
 /** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
 export function jobCounts(deps: Core): StatusView["jobs"] {
   const waiting = deps.accounting
-    .ask({ name: "orders" })
+    .query({ name: "orders" })
     .filter(({ state }) => state === "asked" || state === "accepted");
   const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };
-  for (const job of deps.accounting.ask({ name: "jobs" })) {
+  for (const job of deps.accounting.query({ name: "jobs" })) {
     if (isHeld(job)) counts.held++;
     if (isHeld(job) && job.sender.user === undefined) counts.unclaimed++;
     if (job.reservation !== undefined) counts.printing++;

@@ -84,7 +84,7 @@ export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
 }
 
 interface KeyCheckParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "fingerprints">;
   readonly box: BoxId;
 }
@@ -95,7 +95,7 @@ export function damagedKeys({
   secrets: { fingerprints },
   box,
 }: KeyCheckParts): readonly string[] {
-  const told = accounting.ask({ name: "box", id: box })?.keys ?? {};
+  const told = accounting.query({ name: "box", id: box })?.keys ?? {};
   return Object.keys(told).filter((file) => told[file] !== fingerprints[file]);
 }
 

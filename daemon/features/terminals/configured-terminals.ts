@@ -24,7 +24,7 @@ export async function setTerminals({ accounting, config, box, log }: SetTerminal
   const by: Actor = { kind: "box", name: box };
   const tryAll = async (): Promise<void> => {
     for (const terminal of waiting) {
-      const outcome = await accounting.propose({ name: "set-terminal", by, terminal });
+      const outcome = await accounting.execute({ name: "set-terminal", by, terminal });
       if (!isRefusal(outcome)) waiting.delete(terminal);
     }
   };

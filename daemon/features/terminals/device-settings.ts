@@ -45,7 +45,7 @@ async function changeDevices(
   { terminal: name, by, language }: DeviceChange,
   change: (devices: readonly DeviceSetting[]) => readonly DeviceSetting[],
 ): Promise<{ readonly done: true } | Refusal> {
-  const terminal = deps.accounting.ask({ name: "terminal", terminal: name });
+  const terminal = deps.accounting.query({ name: "terminal", terminal: name });
   if (!terminal) return noTerminal(name);
   const places = settingsOf(deps);
   const own = places.find((place) => place.name === name) ?? { name, printers: terminal.printers };

@@ -33,7 +33,7 @@ const mostKeys = 64;
 export interface BoxDevicesParts {
   readonly config: DeviceConfig & Pick<Config, "language">;
   readonly data: string;
-  readonly accounting: Pick<Accounting, "ask" | "follow">;
+  readonly accounting: Pick<Accounting, "query" | "follow">;
   readonly running: RunningTerminals;
   /** Addresses that no reader on the network has. */
   readonly closed: NonNullable<DevicesParts["closed"]>;
@@ -63,7 +63,7 @@ export class BoxDevices implements Terminals {
   constructor(parts: BoxDevicesParts) {
     this.#parts = parts;
     const { accounting, closed, clock, log } = parts;
-    this.#planned = planTerminals(parts.config, accounting.ask({ name: "reader-profiles" }));
+    this.#planned = planTerminals(parts.config, accounting.query({ name: "reader-profiles" }));
     this.#unfollow = accounting.follow((fact) => {
       if (fact.kind === "config") void this.renew();
     });
@@ -108,7 +108,7 @@ export class BoxDevices implements Terminals {
     const { config, data, accounting, log } = this.#parts;
     this.#renewing = this.#renewing
       .then(async () => {
-        this.#planned = planTerminals(config, accounting.ask({ name: "reader-profiles" }));
+        this.#planned = planTerminals(config, accounting.query({ name: "reader-profiles" }));
         await writePickedKeyboards(data, this.#planned.plan);
         await this.#devices.change(this.#planned.plan);
       })

@@ -4,6 +4,6 @@ import type { TerminalName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 export const isKnown = ({ accounting }: Core, terminal: TerminalName): boolean =>
-  accounting.ask({ name: "terminal", terminal }) !== undefined;
+  accounting.query({ name: "terminal", terminal }) !== undefined;
 export const noTerminal = (terminal: TerminalName): Refusal =>
   refuse("no-such-thing", { kind: "terminal", name: terminal });

@@ -10,11 +10,11 @@ import { presenceCode } from "./presence-code.ts";
 import type { TerminalsContext } from "./service.ts";
 
 export async function kioskView(deps: TerminalsContext, name: TerminalName): Promise<KioskView | Refusal> {
-  const terminal = deps.accounting.ask({ name: "terminal", terminal: name });
+  const terminal = deps.accounting.query({ name: "terminal", terminal: name });
   if (!terminal) return noTerminal(name);
   const { ipp, ipps, http, https } = deps.addresses();
-  const queues = deps.accounting.ask({ name: "queues" });
-  const usual = deps.accounting.ask({ name: "default-queue" });
+  const queues = deps.accounting.query({ name: "queues" });
+  const usual = deps.accounting.query({ name: "default-queue" });
   const here = [usual, ...queues].find((queue) =>
     queue?.printers.some((printer) => terminal.printers.includes(printer)),
   );
@@ -41,7 +41,7 @@ function portalAddress(deps: Core, listening: string, printers: readonly Printer
 
 /** Last known condition of the printers beside it. */
 export const besideOf = (deps: TerminalsContext, name: TerminalName): KioskView["printers"] =>
-  (deps.accounting.ask({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
+  (deps.accounting.query({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
     const { state, reasons } = deps.printers.condition(printer);
     return { name: printer, ...titleOf(deps, printer), state, reasons: [...reasons] };
   });

@@ -17,7 +17,7 @@ const againMs = 700;
 function meant({ accounting, secrets }: Core, typed: string | undefined): (number: string) => boolean {
   if (typed === undefined)
     return (number) =>
-      accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
+      accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
   const index = secrets.cardIndex(typed);
   return (number) => secrets.cardIndex(number) === index;
 }

@@ -52,7 +52,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     if (!handle) return undefined;
     const { accounting, currency, zone } = this.#parts;
     const printerName = (printer: string): string => {
-      const known = accounting.ask({ name: "printer", printer: printer as PrinterName });
+      const known = accounting.query({ name: "printer", printer: printer as PrinterName });
       return known ? displayName(known) : printer;
     };
     const reader = { language, currency, zone, printerName };
@@ -93,7 +93,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
   /** A terminal that was changed starts anew: no user stays signed in at another place. */
   #sync(): void {
     const wanted = new Map(
-      this.#parts.accounting.ask({ name: "terminals" }).map((terminal) => [terminal.name, terminal]),
+      this.#parts.accounting.query({ name: "terminals" }).map((terminal) => [terminal.name, terminal]),
     );
     for (const [name, { set, handle }] of this.#running) {
       if (JSON.stringify(wanted.get(name)) === set) continue;

@@ -17,9 +17,9 @@ import type {
 
 export interface SimulationParts {
   readonly config: Pick<Config, "devices">;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly printers: SimulatedPrinters;
-  readonly monitor: Pick<PrinterMonitor, "again">;
+  readonly monitor: Pick<PrinterMonitor, "pollNow">;
   readonly picture: Inspection["picture"];
 }
 
@@ -36,7 +36,7 @@ export function createSimulation({
   picture,
 }: SimulationParts): Simulation {
   const find = (name: PrinterName): SimulatedPrinter | undefined => {
-    const printer = accounting.ask({ name: "printer", printer: name });
+    const printer = accounting.query({ name: "printer", printer: name });
     return printer && printers.find(printer.uri);
   };
   return {
@@ -48,11 +48,11 @@ export function createSimulation({
         const sides = played.sides.map((side) => ({ id: idOf(side), at: side.at }));
         return [{ name, sides, ...(played.trouble ? { trouble: played.trouble } : {}) }];
       }),
-    hinder: async (name, trouble) => {
+    setTrouble: async (name, trouble) => {
       const played = find(name);
       if (!played) return refuse("no-such-thing", { kind: "printer", name });
-      played.hinder(trouble);
-      await monitor.again(name);
+      played.setTrouble(trouble);
+      await monitor.pollNow(name);
       return undefined;
     },
     picture: async (names, id) => {
@@ -82,7 +82,7 @@ export interface Simulation {
     readonly sides: readonly { readonly id: string; readonly at: number }[];
   }[];
   /** undefined: it is mended. */
-  hinder(printer: PrinterName, trouble: Trouble | undefined): Promise<Refusal | undefined>;
+  setTrouble(printer: PrinterName, trouble: Trouble | undefined): Promise<Refusal | undefined>;
   /** Picture of a side that came out of one of these printers. */
   picture(names: readonly PrinterName[], side: string): Promise<Picture | undefined>;
 }

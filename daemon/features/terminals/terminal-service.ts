@@ -74,9 +74,9 @@ export function createTerminalService({
   };
   const operates = (user: UserId, { name }: Terminal): boolean =>
     typed.get(name) === user &&
-    (!asksSecondFactor || accounting.ask({ name: "second-factor", user }) !== undefined);
+    (!asksSecondFactor || accounting.query({ name: "second-factor", user }) !== undefined);
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
-    accounting.ask({
+    accounting.query({
       name: "shared-jobs",
       user,
       operates: operates(user, terminal),
@@ -103,12 +103,12 @@ export function createTerminalService({
     signInByLogin: async (login, secret, place) =>
       proved(place, await signIn.byPasswordOrPin(login, secret, place)),
     checkPin: async (id, pin, place) => {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       return user ? proved(place, await signIn.checkPin(user, pin, place)) : { refused: "sign-in-failed" };
     },
     // A job is unlocked at the terminal where its PIN was typed.
     jobs: (user, terminal) => [
-      ...jobsAt(accounting, accounting.ask({ name: "jobs", user, held: true }), terminal)
+      ...jobsAt(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
         .filter((job) => !isLeaving(job, clock.now()))
         .map(({ pin, ...job }) => (pin && locks.of({ ...job, pin }) ? { ...job, pin } : job)),
       ...jobsAt(accounting, sharedJobs(user, terminal), terminal)
@@ -117,22 +117,22 @@ export function createTerminalService({
     ],
     automaticQueues: () =>
       accounting
-        .ask({ name: "queues" })
+        .query({ name: "queues" })
         .flatMap(({ name, release }) => (release === "automatic" ? [name] : [])),
     quote: (id, printer, ticket) => {
-      const job = accounting.ask({ name: "job", id });
+      const job = accounting.query({ name: "job", id });
       return job && locks.of(job) === "pin"
         ? refuse("job-password-wait")
-        : accounting.ask({ name: "quote", job: id, printer, ticket });
+        : accounting.query({ name: "quote", job: id, printer, ticket });
     },
     outlook: (id, printer, ticket) => {
-      const job = accounting.ask({ name: "job", id });
+      const job = accounting.query({ name: "job", id });
       const gone = job && away(job);
-      const able = accounting.ask({ name: "printer", printer })?.capabilities;
+      const able = accounting.query({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
       const quote =
         facts?.driver || facts?.original
-          ? accounting.ask({ name: "quote", job: id, printer, ticket })
+          ? accounting.query({ name: "quote", job: id, printer, ticket })
           : undefined;
       return {
         ...stoppedAt(monitor, printer),
@@ -154,30 +154,30 @@ export function createTerminalService({
     elsewhere: (job, ticket, here) => elsewhere(accounting, monitor, job, ticket, here),
     activities: (of, search, from, field) => {
       if (field !== undefined) return valuesOf(accounting, field, search, from);
-      const user = "user" in of ? of.user : accounting.ask({ name: "job", id: of.job })?.sender.user;
+      const user = "user" in of ? of.user : accounting.query({ name: "job", id: of.job })?.sender.user;
       if (user === undefined) return { activities: [], total: 0 };
-      return accounting.ask({ name: "activities-of", user, search, from, limit: choicesOnPage });
+      return accounting.query({ name: "activities-of", user, search, from, limit: choicesOnPage });
     },
     messages: (user) => [
       ...binding.question(user),
-      ...accounting.ask({ name: "messages", user }).filter((message) => isFresh(message, clock.now())),
+      ...accounting.query({ name: "messages", user }).filter((message) => isFresh(message, clock.now())),
     ],
     confirmMessage: async (user, message, by) =>
       (await binding.confirm(user, message, by)) ??
-      accounting.propose({ name: "confirm-message", user, message, by }),
-    userCredit: (user) => accounting.ask({ name: "user-credit", user }),
+      accounting.execute({ name: "confirm-message", user, message, by }),
+    userCredit: (user) => accounting.query({ name: "user-credit", user }),
     release: async ({ said, at, ...request }) => {
-      const printer = accounting.ask({ name: "printer", printer: request.printer });
+      const printer = accounting.query({ name: "printer", printer: request.printer });
       if (printer?.pinNeeded && typed.get(at.terminal) !== at.user)
         return refuse("pin-needed", { name: displayName(printer) });
       const kept =
-        said && (await accounting.propose({ name: "change-job", by: request.by, job: request.job, ...said }));
+        said && (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...said }));
       return isRefusal(kept) ? kept : releases.release(request);
     },
     refused: (request, refusal) => releases.refused(request, refusal),
     unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
     deleteJob: (job, by) =>
-      accounting.propose({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
+      accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, heard: coin, backAsked }),
     openCopier: (user, place, copied) =>
       copiers.visit(place, { user, copied: ({ pages, amount }) => copied(pages, amount) }),
@@ -217,7 +217,7 @@ function valuesOf(
   search: string,
   from: number,
 ): Answer<"activities-of"> {
-  const field = accounting.ask({ name: "job-fields" }).find((each) => each.name === name);
+  const field = accounting.query({ name: "job-fields" }).find((each) => each.name === name);
   if (!field?.choices) return { activities: search === "" ? [] : [{ name: search }], total: 1 };
   const found = field.choices
     .filter((choice) => plain(choice).includes(plain(search)))
@@ -227,16 +227,16 @@ function valuesOf(
 
 /** Says whether a user may release documents of this owner. */
 function sharedBy(accounting: Accounting, user: UserId, owner: UserId | undefined): boolean {
-  const given = accounting.ask({ name: "delegations", user });
+  const given = accounting.query({ name: "delegations", user });
   if (given.some(({ from, to }) => from === owner && to === user)) return true;
-  const operator = accounting.ask({ name: "user", id: user });
+  const operator = accounting.query({ name: "user", id: user });
   return operator !== undefined && hasPermission(operator, "jobs.release");
 }
 
 /** Another's job, with its owner's name and credit: the owner pays. */
 function owned(accounting: Accounting, job: Job): ListedJob {
-  const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
-  const userCredit = job.sender.user && accounting.ask({ name: "user-credit", user: job.sender.user });
+  const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
+  const userCredit = job.sender.user && accounting.query({ name: "user-credit", user: job.sender.user });
   return {
     ...job,
     owner: {
@@ -250,7 +250,7 @@ function owned(accounting: Accounting, job: Job): ListedJob {
 function jobsAt(accounting: Accounting, jobs: readonly Job[], { printers }: Terminal): readonly Job[] {
   const here = new Set(
     accounting
-      .ask({ name: "queues" })
+      .query({ name: "queues" })
       .filter((queue) => queue.printers.some((printer) => printers.includes(printer)))
       .map((queue) => queue.name),
   );
@@ -274,16 +274,16 @@ function elsewhere(
   ticket: Ticket,
   here: readonly PrinterName[],
 ): OtherPrinter | undefined {
-  const job = accounting.ask({ name: "job", id });
-  const queue = job && accounting.ask({ name: "queue", queue: job.queue });
+  const job = accounting.query({ name: "job", id });
+  const queue = job && accounting.query({ name: "queue", queue: job.queue });
   const facts = job?.document?.facts;
   if (!facts) return undefined;
-  const own = here[0] && accounting.ask({ name: "quote", job: id, printer: here[0], ticket });
+  const own = here[0] && accounting.query({ name: "quote", job: id, printer: here[0], ticket });
   const suggested = own && !isRefusal(own) ? own.ruled?.suggested : undefined;
   const asked = new Set<string>();
   let cheapest: OtherPrinter | undefined;
   for (const printer of queue?.printers ?? []) {
-    const other = accounting.ask({ name: "printer", printer });
+    const other = accounting.query({ name: "printer", printer });
     const isSuggested = printer === suggested;
     if (
       !other ||
@@ -293,7 +293,7 @@ function elsewhere(
     )
       continue;
     if (leftOut(ticket, facts, other.capabilities).length > 0) continue;
-    const answer = accounting.ask({ name: "quote", job: id, printer, ticket });
+    const answer = accounting.query({ name: "quote", job: id, printer, ticket });
     if (isRefusal(answer)) continue;
     asked.add(other.price);
     if (isSuggested) return { printer, price: answer.total };

@@ -17,7 +17,7 @@ export const terminalView = (
   name,
   printers: [...printers],
   version,
-  screens: deps.accounting.ask({ name: "screens", terminal: name }).length,
+  screens: deps.accounting.query({ name: "screens", terminal: name }).length,
   devices: deps.terminals
     .devices(name)
     .map(({ name: device, kind, state, changedAt, heardAt, droppedAt, droppedAs, profile, ...rest }) => ({

@@ -14,25 +14,25 @@ import { lineView, noSuchTill, seen, tillView, titleOf, vatRuleView, viewOf } fr
 
 export const handlers: Handlers<typeof routes> = {
   "GET /api/v1/tills": (deps) => ({
-    tills: deps.accounting.ask({ name: "tills" }).map(({ till, state }) => tillView(deps, till, state)),
+    tills: deps.accounting.query({ name: "tills" }).map(({ till, state }) => tillView(deps, till, state)),
   }),
 
   "PUT /api/v1/tills/{till}": async (deps, { params, body, by }) => {
     const { version, here, ...change } = body;
-    const before = deps.accounting.ask({ name: "till", till: params.till })?.till;
+    const before = deps.accounting.query({ name: "till", till: params.till })?.till;
     const first: Till = { name: params.till, box: deps.box, mostADay: mostTakenADay, zone: deps.zone };
     const till = { ...(before ?? first), ...(here ? { box: deps.box } : {}), ...change };
-    const set = await deps.accounting.propose({ name: "set-till", by, till, ...defined({ version }) });
+    const set = await deps.accounting.execute({ name: "set-till", by, till, ...defined({ version }) });
     return isRefusal(set) ? set : viewOf(deps, params.till);
   },
 
   "DELETE /api/v1/tills/{till}": (deps, { params, by }) =>
-    deps.accounting.propose({ name: "remove-till", by, till: params.till }),
+    deps.accounting.execute({ name: "remove-till", by, till: params.till }),
 
   "GET /api/v1/tills/{till}/people": (deps, { query }) => findPayers(deps, query.search),
 
   "POST /api/v1/tills/{till}/opening": async (deps, { params, body, by, id }) =>
-    seen(deps, await deps.accounting.propose({ name: "open-till", by, id, till: params.till, ...body })),
+    seen(deps, await deps.accounting.execute({ name: "open-till", by, id, till: params.till, ...body })),
 
   "POST /api/v1/tills/{till}/payments": (
     deps,
@@ -41,7 +41,7 @@ export const handlers: Handlers<typeof routes> = {
     withUser(deps, login, async (user) => {
       const reason = titleOf(deps, name);
       const till = { name, form };
-      const paid = await deps.accounting.propose({
+      const paid = await deps.accounting.execute({
         name: "top-up",
         by,
         id,
@@ -57,7 +57,7 @@ export const handlers: Handlers<typeof routes> = {
 
   "POST /api/v1/tills/{till}/reversals": (deps, { params, body: { payment, reason }, by }) => {
     const id = takenBackOf(payment);
-    return deps.accounting.propose({
+    return deps.accounting.execute({
       name: "take-back",
       by,
       id,
@@ -72,7 +72,7 @@ export const handlers: Handlers<typeof routes> = {
     handle: (deps, { params, body, by, id }) =>
       withAnybody(deps, body.login, ({ id: user }) => {
         const { amount, reason } = body;
-        return deps.accounting.propose({
+        return deps.accounting.execute({
           name: "pay-out-cash",
           by,
           id,
@@ -87,7 +87,7 @@ export const handlers: Handlers<typeof routes> = {
   "POST /api/v1/tills/{till}/deposits": async (deps, { params, body, by, id }) =>
     seen(
       deps,
-      await deps.accounting.propose({
+      await deps.accounting.execute({
         name: "empty-till",
         by,
         id,
@@ -100,7 +100,7 @@ export const handlers: Handlers<typeof routes> = {
     const counted = { ...noAmounts, ...body };
     return seen(
       deps,
-      await deps.accounting.propose({
+      await deps.accounting.execute({
         name: "close-till",
         by,
         id,
@@ -118,7 +118,7 @@ export const handlers: Handlers<typeof routes> = {
     findReceipts(deps, params.till, query.receipt),
 
   "GET /api/v1/tills/{till}/lines": (deps, { params, query: { closings, before, limit } }) => {
-    if (!deps.accounting.ask({ name: "till", till: params.till })) return noSuchTill(params.till);
+    if (!deps.accounting.query({ name: "till", till: params.till })) return noSuchTill(params.till);
     const rows = deps.books.tillRows(params.till, { closings, limit: limit + 1, ...defined({ before }) });
     const page = rows.slice(0, limit);
     return {
@@ -127,10 +127,10 @@ export const handlers: Handlers<typeof routes> = {
     };
   },
 
-  "GET /api/v1/ledger/vat-rule": (deps) => vatRuleView(deps.accounting.ask({ name: "vat" })),
+  "GET /api/v1/ledger/vat-rule": (deps) => vatRuleView(deps.accounting.query({ name: "vat" })),
 
   "PUT /api/v1/ledger/vat-rule": async (deps, { body: { version, ...vat }, by }) => {
-    const rule = await deps.accounting.propose({ name: "set-vat", by, vat, ...defined({ version }) });
+    const rule = await deps.accounting.execute({ name: "set-vat", by, vat, ...defined({ version }) });
     return isRefusal(rule) ? rule : vatRuleView(rule);
   },
 

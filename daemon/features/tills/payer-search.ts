@@ -11,7 +11,7 @@ const mostFound = 8;
 
 /** Finds a visitor without an account by the code of their documents. Codes of users tell nothing here. */
 function visitOf({ accounting, secrets }: Core, typed: string): User | undefined {
-  const user = accounting.ask({ name: "user-by-code", indexes: [secrets.codeIndex(typed)] });
+  const user = accounting.query({ name: "user-by-code", indexes: [secrets.codeIndex(typed)] });
   return user?.visit === undefined ? undefined : user;
 }
 
@@ -22,7 +22,7 @@ export function findPayers(
 ): HandlerAnswer<(typeof routes)["GET /api/v1/tills/{till}/people"]> {
   const { accounting, secrets } = deps;
   const owner =
-    accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ?? visitOf(deps, search);
+    accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ?? visitOf(deps, search);
   const words = wordsIn(search);
   const query = {
     name: "people",
@@ -32,10 +32,10 @@ export function findPayers(
     closed: false,
     limit: mostFound,
   } as const;
-  const found = owner ? [owner] : accounting.ask(query).users;
+  const found = owner ? [owner] : accounting.query(query).users;
   return {
     people: found.map(({ id, login, name, department, limited }) => {
-      const { spendable = 0, own = 0, debt = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
+      const { spendable = 0, own = 0, debt = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
       return {
         login,
         name,

@@ -15,9 +15,9 @@ export const closeTills = (deps: Core): ScheduledTask =>
 export async function closeDue({ accounting, box, clock, time }: Core): Promise<void> {
   const trust = time.trust();
   if (!trust.trusted && trust.byMs !== undefined) return;
-  for (const { till, state } of accounting.ask({ name: "tills" }))
+  for (const { till, state } of accounting.query({ name: "tills" }))
     if (till.box === box && state && isPeriodOver(state, till, clock.now()))
-      await accounting.propose({
+      await accounting.execute({
         name: "close-till-periods",
         by: { kind: "box", name: box },
         till: till.name,

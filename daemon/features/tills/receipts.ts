@@ -15,7 +15,7 @@ import type { Core } from "../../core.ts";
 interface HandOut {
   readonly payment: RowId;
   readonly mail?: boolean;
-  readonly by: Parameters<Core["accounting"]["propose"]>[0]["by"];
+  readonly by: Parameters<Core["accounting"]["execute"]>[0]["by"];
   readonly language: Language;
 }
 
@@ -26,14 +26,14 @@ export async function handOut(
 ): Promise<HandedReceiptView | Refusal> {
   const { accounting, mailer } = deps;
   const paid = paymentOf(deps, name, payment);
-  const user = paid && accounting.ask({ name: "user", id: paid.user });
+  const user = paid && accounting.query({ name: "user", id: paid.user });
   if (!paid || !user) return refuse("no-such-thing", { kind: "receipt", name: payment });
   if (mail && user.email === undefined) return refuse("bad-input", { field: "email", detail: "missing" });
   if (mail && !mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
-  const handed = await accounting.propose({ name: "hand-out-receipt", by, till: name, payment });
+  const handed = await accounting.execute({ name: "hand-out-receipt", by, till: name, payment });
   if (isRefusal(handed)) return handed;
   const { receipt, amount, form, at, balance, vat, moreVat } = paid;
-  const issuer = accounting.ask({ name: "issuer", box: deps.box, at });
+  const issuer = accounting.query({ name: "issuer", box: deps.box, at });
   const view: HandedReceiptView = {
     receipt,
     duplicate: !handed.first,
@@ -43,7 +43,7 @@ export async function handOut(
     amount,
     form,
     at,
-    by: accounting.ask({ name: "user-by-login", login: paid.by })?.name ?? paid.by,
+    by: accounting.query({ name: "user-by-login", login: paid.by })?.name ?? paid.by,
     balance,
     ...defined({ issuer, vat, moreVat: moreVat && [...moreVat] }),
   };
@@ -54,7 +54,7 @@ export async function handOut(
 /** Among the last receipts, or in the ledger. */
 function paymentOf(deps: Core, name: TillName, id: RowId): TillReceipt | undefined {
   const recent = deps.accounting
-    .ask({ name: "till", till: name })
+    .query({ name: "till", till: name })
     ?.state?.recent.find(({ row }) => row === id);
   const row = recent ? undefined : deps.books.entry(id)?.row;
   return row?.till?.name === name ? receiptOfRow(deps, row) : recent;
@@ -116,7 +116,7 @@ export async function findReceipts(
   till: TillName,
   receipt: string,
 ): Promise<{ receipts: TillReceiptView[] } | Refusal> {
-  const found = deps.accounting.ask({ name: "till", till });
+  const found = deps.accounting.query({ name: "till", till });
   if (!found) return noSuchTill(till);
   const recent = (found.state?.recent ?? []).filter((each) => each.receipt === receipt);
   const older = (await deps.books.receiptRows(till, receipt)).filter(

@@ -14,10 +14,10 @@ export const vatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRu
 export const noSuchTill = (name: TillName): Refusal => refuse("no-such-thing", { kind: "till", name });
 
 export const titleOf = ({ accounting, config }: Core, name: TillName): string =>
-  accounting.ask({ name: "till", till: name })?.till.title || say(config.language, "till.reason", { name });
+  accounting.query({ name: "till", till: name })?.till.title || say(config.language, "till.reason", { name });
 
 export function viewOf(deps: Core, name: TillName): TillView | Refusal {
-  const found = deps.accounting.ask({ name: "till", till: name });
+  const found = deps.accounting.query({ name: "till", till: name });
   return found ? tillView(deps, found.till, found.state) : noSuchTill(name);
 }
 
@@ -27,12 +27,12 @@ export const seen = (deps: Core, outcome: TillState | Refusal): TillView | Refus
 export function tillView(deps: Core, till: Till, state: TillState = newTillState(till.name, "")): TillView {
   const { accounting } = deps;
   const { open, held, totals, recent } = state;
-  const cashier = open && accounting.ask({ name: "user-by-login", login: open.by });
+  const cashier = open && accounting.query({ name: "user-by-login", login: open.by });
   return {
     name: till.name,
     title: till.title || till.name,
     here: till.box === deps.box,
-    box: accounting.ask({ name: "box", id: till.box })?.name ?? "",
+    box: accounting.query({ name: "box", id: till.box })?.name ?? "",
     ...(open
       ? {
           open: {
@@ -72,7 +72,7 @@ export function receiptLine(
     moreVat: _moreVat,
     ...rest
   } = receipt;
-  const person = accounting.ask({ name: "user", id: user });
+  const person = accounting.query({ name: "user", id: user });
   return {
     id,
     ...rest,

@@ -14,7 +14,7 @@ export async function printBatch(
   name: string,
   language: Language,
 ): Promise<FileAnswer | Refusal> {
-  const batch = deps.accounting.ask({ name: "voucher-batch", batch: name });
+  const batch = deps.accounting.query({ name: "voucher-batch", batch: name });
   if (!batch || batch.imported || batch.amount === undefined)
     return refuse("no-such-thing", { kind: "vouchers", name });
   const { id, title, amount, count, endsAt } = batch;

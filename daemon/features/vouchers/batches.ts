@@ -50,7 +50,7 @@ async function addAll(
     const cards = sorted
       .slice(i, i + mostAddedAtOnce)
       .map(({ code, ...card }) => ({ index: voucherIndex(secrets, code), ...card }));
-    const made = await accounting.propose({ name: "add-vouchers", by, batch, cards });
+    const made = await accounting.execute({ name: "add-vouchers", by, batch, cards });
     if (isRefusal(made) || i + mostAddedAtOnce >= sorted.length) return made;
   }
 }

@@ -20,7 +20,7 @@ import { creditSize } from "../../http/approvals/act-size.ts";
 export const handlers: Handlers<typeof routes, VouchersContext> = {
   "GET /api/v1/vouchers": ({ accounting }) => ({
     batches: accounting
-      .ask({ name: "voucher-batches" })
+      .query({ name: "voucher-batches" })
       .map(({ batch, used, open }) => batchView(batch, used, open)),
   }),
 
@@ -62,7 +62,7 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
     printBatch(deps, params.batch, language),
 
   "DELETE /api/v1/vouchers/{batch}": async (deps, { params, by }) => {
-    const ended = await deps.accounting.propose({ name: "end-vouchers", by, batch: params.batch });
+    const ended = await deps.accounting.execute({ name: "end-vouchers", by, batch: params.batch });
     return isRefusal(ended) ? ended : viewOf(deps, ended);
   },
 
@@ -81,7 +81,7 @@ const redeem = (
     by,
     id,
   }: { readonly user: UserId; readonly code: string; readonly by: Actor; readonly id: CommandId },
-) => accounting.propose({ name: "redeem-voucher", by, id, user, voucher: voucherIndex(secrets, code) });
+) => accounting.execute({ name: "redeem-voucher", by, id, user, voucher: voucherIndex(secrets, code) });
 
 type Upload = Call<(typeof routes)["POST /api/v1/vouchers/preview"]>;
 

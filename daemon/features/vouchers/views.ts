@@ -28,7 +28,7 @@ export function noCards({ refused }: VoucherPlan, language: Language): Refusal {
 }
 
 export function viewOf({ accounting }: Core, batch: VoucherBatch): VoucherBatchView {
-  const found = accounting.ask({ name: "voucher-batches" }).find((each) => each.batch.id === batch.id);
+  const found = accounting.query({ name: "voucher-batches" }).find((each) => each.batch.id === batch.id);
   return batchView(found?.batch ?? batch, found?.used ?? 0, found?.open ?? 0);
 }
 

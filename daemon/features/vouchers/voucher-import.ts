@@ -18,7 +18,7 @@ import {
 } from "./voucher-list.ts";
 
 interface VoucherImportParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "mac">;
   readonly clock: Clock;
   readonly currency: string;
@@ -45,7 +45,7 @@ export async function planVouchers(
     return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
   const known = new Set(
     list.cards.filter(({ code }) =>
-      accounting.ask({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
+      accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
     ),
   );
   const cards = list.cards.filter((card) => !known.has(card));

@@ -15,7 +15,7 @@ export const creditSize = (amount: Money, people = 1): ActSize => ({
 /** Money for one person. */
 export const creditOf = ({ accounting }: Core, login: string, amount: Money): ActSize => ({
   ...creditSize(amount),
-  ...defined({ user: accounting.ask({ name: "user-by-login", login })?.id }),
+  ...defined({ user: accounting.query({ name: "user-by-login", login })?.id }),
 });
 
 export const sumOf = (amounts: readonly number[]): Money =>

@@ -32,7 +32,7 @@ export async function carryOutDue(deps: Core, handlers: HandlerTable): Promise<v
   // Looked for first: the act of each is known by the end, or still being asked for.
   const files = await readdir(join(data, "approvals")).catch(() => []);
   const approved = accounting
-    .ask({ name: "large-acts" })
+    .query({ name: "large-acts" })
     .filter((each) => each.state === "approved" && each.box === box);
   for (const { id: act } of approved) {
     const outcome = await carryOut(deps, handlers, act).catch(
@@ -41,9 +41,9 @@ export async function carryOutDue(deps: Core, handlers: HandlerTable): Promise<v
     if (outcome === undefined) continue;
     if (isRefusal(outcome)) log.warn("an approved act was refused", { act, outcome });
     const failed = isRefusal(outcome) ? { failed: true as const } : {};
-    await accounting.propose({ name: "end-act", by: { kind: "box", name: box }, act, box, ...failed });
+    await accounting.execute({ name: "end-act", by: { kind: "box", name: box }, act, box, ...failed });
   }
-  const acts = accounting.ask({ name: "large-acts" });
+  const acts = accounting.query({ name: "large-acts" });
   const open = new Set(
     acts.filter((act) => act.state === "approved" || isAwaited(act, clock.now())).map(({ id }) => id),
   );

@@ -34,7 +34,7 @@ export async function heldBack(
   { measure }: Endpoint,
   call: Call<Route>,
 ): Promise<Call<Route> | Refusal> {
-  const rule = deps.accounting.ask({ name: "approval-rule" });
+  const rule = deps.accounting.query({ name: "approval-rule" });
   if (rule.amount === undefined && rule.people === undefined) return call;
   if (!measure) return call;
   const list = "document" in call ? await listBytes(call.document as AsyncIterable<Uint8Array>) : undefined;
@@ -46,7 +46,7 @@ export async function heldBack(
   // Approved and carried out: the handler repeats its answer.
   const id = idOf({ name, call });
   const isDone = deps.accounting
-    .ask({ name: "large-acts" })
+    .query({ name: "large-acts" })
     .some((act) => act.id === id && act.state === "done");
   return isDone ? again() : keep(deps, { name, call, list }, size);
 }
@@ -76,7 +76,7 @@ async function keep(deps: Core, request: Request, size: ActSize): Promise<Refusa
   try {
     await makeDirectory(directoryOf(deps));
     await replaceFile(fileOf(deps, id), deps.secrets.seal(text));
-    const asked = await deps.accounting.propose({
+    const asked = await deps.accounting.execute({
       name: "ask-approval",
       by,
       act: { id, box: deps.box, ...size },

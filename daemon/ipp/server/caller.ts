@@ -15,7 +15,7 @@ export interface Caller {
 }
 
 /** Queues, users, and the pages that they have open. */
-export type KnownCaller = Pick<PrintService, "ask" | "present">;
+export type KnownCaller = Pick<PrintService, "query" | "present">;
 
 /** Says whether the queue takes the user names of this address for those of people who signed in there. */
 export function trustsNamesFrom(
@@ -34,7 +34,7 @@ export function trustsNamesFrom(
 }
 
 /** Finds the user whom a name in a request means; undefined for an empty or unknown name. */
-export function userNamed(named: string, ask: KnownCaller["ask"]): User | undefined {
+export function userNamed(named: string, ask: KnownCaller["query"]): User | undefined {
   return named === "" ? undefined : ask({ name: "user-by-name", typed: named, present: true });
 }
 
@@ -46,7 +46,7 @@ export function mayTouchAs(caller: Caller, job: Job, service: KnownCaller): bool
   const { sender } = job;
   if (caller.user !== undefined && sender.user === caller.user) return true;
   if (sender.address !== caller.address) return false;
-  const queue = service.ask({ name: "queue", queue: job.queue });
+  const queue = service.query({ name: "queue", queue: job.queue });
   return (
     queue === undefined || !trustsNamesFrom(queue, caller.address) || isSenderThere(caller, job, service)
   );
@@ -55,7 +55,7 @@ export function mayTouchAs(caller: Caller, job: Job, service: KnownCaller): bool
 /** Says whether a caller is the job's owner, by the name that a trusted computer gives. A proof of another person outweighs it. */
 function isSenderThere({ address, named, user }: Caller, { sender }: Job, service: KnownCaller): boolean {
   if (user !== undefined) return false;
-  const person = named === "" ? service.present(address) : userNamed(named, service.ask);
+  const person = named === "" ? service.present(address) : userNamed(named, service.query);
   if (sender.user !== undefined && person?.id === sender.user) return true;
   // Without a sure owner it is its sender's, who still has to bring the document.
   return (sender.user === undefined || !atLeast(sender.strength, "bound")) && sender.named === named;

@@ -194,8 +194,8 @@ function placeOf(target: Target, service: PrintService): RequestTarget | undefin
   if (target.job !== undefined) return { queue: undefined, ...person };
   const queue =
     target.queue === undefined
-      ? service.ask({ name: "default-queue" })
-      : service.ask({ name: "queue-by-name", typed: target.queue });
+      ? service.query({ name: "default-queue" })
+      : service.query({ name: "queue-by-name", typed: target.queue });
   return queue && { queue, ...person };
 }
 

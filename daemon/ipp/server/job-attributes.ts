@@ -253,7 +253,7 @@ export const baseOf = (call: Call): string =>
 
 /** Looks up a job's queue; undefined: it is gone. */
 export function queueOf(view: JobView, context: IppContext): Queue | undefined {
-  return context.service.ask({ name: "queue", queue: view.job.queue });
+  return context.service.query({ name: "queue", queue: view.job.queue });
 }
 
 /** A job's state as this client is to hear it, by its User-Agent. */
@@ -271,7 +271,7 @@ export function jobGroup(
   const { user } = view.job.sender;
   const known = mayTouch(call, view.job, context.service);
   const login =
-    known && user !== undefined ? context.service.ask({ name: "user", id: user })?.login : undefined;
+    known && user !== undefined ? context.service.query({ name: "user", id: user })?.login : undefined;
   const subject: JobSubject = { view, state, base: baseOf(call), now: seconds(context.clock.now()), login };
   return group(tags.job, selectAttributes(call.operation, absent, known ? everything : open, subject));
 }

@@ -20,8 +20,8 @@ export interface IppSubmission extends Submission {
 export interface PrintService {
   /** Formats the box can look into, count and price. */
   readonly reads: readonly DocumentFormat[];
-  ask: Accounting["ask"];
-  propose: Accounting["propose"];
+  query: Accounting["query"];
+  execute: Accounting["execute"];
   /** Print-Job. Durable when it resolves. Whatever `document` throws is thrown on, and nothing is left of the job. */
   submit(
     submission: IppSubmission,
@@ -39,7 +39,7 @@ export interface PrintService {
   ): Promise<Job | Refusal>;
   closeJob(job: JobId): Promise<Job | Refusal>;
   /** A document that was refused before it came: its sender is told. */
-  notTaken(whose: Pick<Job, "sender" | "title">, refusal: Refusal): void;
+  notifyRefusal(whose: Pick<Job, "sender" | "title">, refusal: Refusal): void;
   /** Live, fresh (accepted a moment ago) or ended lately. */
   find(number: number): JobView | undefined;
   list(filter: { readonly ended: boolean }): readonly JobView[];
@@ -69,7 +69,7 @@ export type QueueChange = Partial<Pick<Queue, "closed" | "pausedSince" | "locati
 export interface OperatorService {
   change(queue: Queue, change: QueueChange, by: Actor): Promise<Queue | Refusal>;
   /** Asks its printers anew what they can do. */
-  askPrinters(queue: Queue): void;
+  refreshCapabilities(queue: Queue): void;
   /** Stops reporting the queue's jobs that have ended. */
   forget(queue: Queue): void;
   /** A job that waits for its printer has it next, or right after another one. False: it does not wait for one. */

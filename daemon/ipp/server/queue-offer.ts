@@ -63,7 +63,7 @@ const offers = new WeakMap<
 >();
 
 /** The capabilities that a queue announces; cached until the record of the queue or of one of its printers changes. */
-export function offerOf(queue: Queue, { ask, reads }: Pick<PrintService, "ask" | "reads">): QueueOffer {
+export function offerOf(queue: Queue, { query: ask, reads }: Pick<PrintService, "query" | "reads">): QueueOffer {
   const printers = queue.printers
     .map((printer) => ask({ name: "printer", printer }))
     .filter((printer) => printer !== undefined);

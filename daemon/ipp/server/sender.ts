@@ -15,10 +15,10 @@ type SenderEvidence = Pick<Call, "named" | "proven"> & { readonly connection: Pi
  */
 export function senderOf(call: SenderEvidence, queue: Queue, service: KnownCaller, payer = ""): Sender {
   const { connection, named, proven } = call;
-  const said = userNamed(payer, service.ask) ?? userNamed(named, service.ask);
+  const said = userNamed(payer, service.query) ?? userNamed(named, service.query);
   const there = service.present(connection.address);
   const isTrusted = named !== "" && trustsNamesFrom(queue, connection.address);
-  const signedIn = isTrusted ? userNamed(named, service.ask) : undefined;
+  const signedIn = isTrusted ? userNamed(named, service.query) : undefined;
   // A name that differs from the user whose page is open there is worth no more than the name. A trusted computer names who sits there: a page
   // that another user left open says nothing.
   const isThere = (said === undefined || said.id === there?.id) && (!isTrusted || signedIn?.id === there?.id);

@@ -276,7 +276,7 @@ async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<
   const until = clock.monotonic() + withinMs;
   for (;;) {
     const chunk = await body.next(Math.max(1, until - clock.monotonic()));
-    if (chunk === undefined) throw reader.cutShort();
+    if (chunk === undefined) throw reader.truncationError();
     const decoded = reader.push(chunk);
     if (decoded === undefined) continue;
     body.giveBack(decoded.rest);

@@ -19,11 +19,11 @@ const mostRead = 1_000;
 export function countUnreadable({ accounting, spool, box, log }: Parts): () => number {
   const found = new Set<JobId>();
   const waits = (id: JobId): boolean => {
-    const job = accounting.ask({ name: "job", id });
+    const job = accounting.query({ name: "job", id });
     return job !== undefined && isHeld(job) && job.spoolBox === box;
   };
   const read = async (): Promise<void> => {
-    const left = accounting.ask({ name: "jobs" }).filter(({ id }) => waits(id));
+    const left = accounting.query({ name: "jobs" }).filter(({ id }) => waits(id));
     for (const { id } of left.slice(0, mostRead))
       if ((await spool.header(id)) === undefined && waits(id)) found.add(id);
     if (found.size > 0) log.error("documents that wait cannot be decrypted", { documents: found.size });

@@ -20,7 +20,7 @@ import type { Releases, RunningRelease } from "./release.ts";
 import { SentLately } from "./recent-jobs.ts";
 
 export interface ArrivalsDeps {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: {
     read(id: JobId): AsyncIterable<Uint8Array>;
     keepPicture(id: JobId, png: Uint8Array): Promise<void>;
@@ -116,14 +116,14 @@ export class Arrivals {
   /** Called by intake when a job, or its document, is durable here, or is found so at a start. Steps of one job follow each other. */
   accepted(job: Job, why: "sent" | "found" = "sent"): void {
     this.#came++;
-    this.#next(this.#deps.marksTwice?.() ? this.#lately.marked(job) : job, why);
+    this.#next(this.#deps.marksTwice?.() ? this.#lately.markDuplicate(job) : job, why);
   }
 
   /**
    * Resumes a job of the state that its client let go of, from its present step: accepting it once more would bring back one that was
    * canceled since.
    */
-  again(job: Job): void {
+  resumeUnheld(job: Job): void {
     this.#next(job, "let go");
   }
 
@@ -133,7 +133,7 @@ export class Arrivals {
     const current =
       why === "sent" || why === "found"
         ? this.#trackRecording(before.then(() => this.#record(job)))
-        : before.then(() => this.#deps.accounting.ask({ name: "job", id: job.id }));
+        : before.then(() => this.#deps.accounting.query({ name: "job", id: job.id }));
     const now = current
       .then((accepted) => this.#follow(job, accepted, why, since))
       .catch((error: unknown) => this.#left(job, error));
@@ -195,7 +195,7 @@ export class Arrivals {
 
   #waiting(filter: { readonly open?: true } = {}): Job[] {
     return this.#deps.accounting
-      .ask({ name: "jobs", held: true, ...filter })
+      .query({ name: "jobs", held: true, ...filter })
       .filter((job) => job.spoolBox === this.#deps.box);
   }
 
@@ -230,7 +230,7 @@ export class Arrivals {
   async #record(arrived: Job): Promise<Job | Refusal> {
     await this.#gathered();
     const accepted = await this.#surely(() =>
-      this.#deps.accounting.propose({ name: "accept-job", job: arrived, by: this.#by }),
+      this.#deps.accounting.execute({ name: "accept-job", job: arrived, by: this.#by }),
     );
     this.#deps.recorded(arrived.id);
     return accepted;
@@ -246,7 +246,7 @@ export class Arrivals {
       ? { ...document, problem: found.refused }
       : { ...document, facts: pack(found) };
     return this.#surely(() =>
-      this.#deps.accounting.propose({ name: "describe-document", job, document: told, by: this.#by }),
+      this.#deps.accounting.execute({ name: "describe-document", job, document: told, by: this.#by }),
     );
   }
 
@@ -291,7 +291,7 @@ export class Arrivals {
   #isChosenByOwner({ sender }: Job): boolean {
     return (
       sender.user !== undefined &&
-      this.#deps.accounting.ask({ name: "user", id: sender.user })?.release === "manual"
+      this.#deps.accounting.query({ name: "user", id: sender.user })?.release === "manual"
     );
   }
 
@@ -312,8 +312,8 @@ export class Arrivals {
   /** Goes on with jobs of a queue that is no longer paused. */
   #goOn(): void {
     for (const id of this.#paused) {
-      const job = this.#deps.accounting.ask({ name: "job", id });
-      const queue = job && this.#deps.accounting.ask({ name: "queue", queue: job.queue });
+      const job = this.#deps.accounting.query({ name: "job", id });
+      const queue = job && this.#deps.accounting.query({ name: "queue", queue: job.queue });
       if (queue && isPaused(queue, job)) continue;
       this.#paused.delete(id);
       if (job) this.#next(job, "once more");
@@ -321,13 +321,13 @@ export class Arrivals {
   }
 
   #modeOf(job: Job): QueueMode | undefined {
-    return this.#deps.accounting.ask({ name: "queue", queue: job.queue })?.mode;
+    return this.#deps.accounting.query({ name: "queue", queue: job.queue })?.mode;
   }
 
   /** Says whether a printer that could take the job answered when it was last asked. */
   #answers(job: Job, avoid: readonly PrinterName[] = []): boolean {
     const { accounting, pools, answers } = this.#deps;
-    const queue = accounting.ask({ name: "queue", queue: job.queue });
+    const queue = accounting.query({ name: "queue", queue: job.queue });
     if (pools && queue && isPool(queue)) return pools.hasPrinterFor(job, queue, avoid);
     const printer = queue?.printers[0];
     return printer !== undefined && !avoid.includes(printer) && answers(printer);
@@ -337,8 +337,8 @@ export class Arrivals {
   #resumeStalled(): void {
     const { accounting, pools } = this.#deps;
     for (const id of this.#stalled) {
-      const job = accounting.ask({ name: "job", id });
-      const queue = job && accounting.ask({ name: "queue", queue: job.queue });
+      const job = accounting.query({ name: "job", id });
+      const queue = job && accounting.query({ name: "queue", queue: job.queue });
       if (queue && isPool(queue)) pools?.pollStopped(queue);
       if (!job || !this.#goesOnAlone(job)) this.#stalled.delete(id);
       else if (!job.unsent && !this.#busy.has(id) && !this.#isBehindStalled(job) && this.#answers(job))
@@ -349,7 +349,7 @@ export class Arrivals {
   #isBehindStalled(job: Job): boolean {
     if (job.partOf === undefined) return false;
     return [...this.#stalled].some((id) => {
-      const other = this.#deps.accounting.ask({ name: "job", id });
+      const other = this.#deps.accounting.query({ name: "job", id });
       return other !== undefined && firstDocumentOf(other) === job.partOf && other.number < job.number;
     });
   }
@@ -359,7 +359,7 @@ export class Arrivals {
     if (job.partOf === undefined) return this.#releaseAlone(job, standsThere);
     await this.#following.waitForEarlier(job);
     await this.#printing.waitForEarlier(job);
-    const current = this.#deps.accounting.ask({ name: "job", id: job.id });
+    const current = this.#deps.accounting.query({ name: "job", id: job.id });
     if (!current || !this.#printsAlone(current) || this.#stopped) return;
     if (this.#isBehindStalled(current)) this.#stalled.add(job.id);
     else await this.#releaseAlone(current, standsThere);
@@ -368,12 +368,12 @@ export class Arrivals {
   /** undefined: its queue is gone. */
   async #release(job: Job, avoid: readonly PrinterName[]): Promise<RunningRelease | Refusal | undefined> {
     const { accounting, pools, releases } = this.#deps;
-    const queue = accounting.ask({ name: "queue", queue: job.queue });
+    const queue = accounting.query({ name: "queue", queue: job.queue });
     const printer = queue?.printers[0];
     if (!queue || !printer) return undefined;
     if (!pools || !isPool(queue))
       return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by });
-    const prefer = job.partOf && accounting.ask({ name: "ended-job", id: job.partOf })?.job.printer;
+    const prefer = job.partOf && accounting.query({ name: "ended-job", id: job.partOf })?.job.printer;
     return pools.release({ job, queue, by: this.#by, avoid, prefer });
   }
 
@@ -382,7 +382,7 @@ export class Arrivals {
     // A release that cannot be settled is recovery's.
     const settled = await running.done.catch(() => undefined);
     const job = settled?.heldAgain
-      ? this.#deps.accounting.ask({ name: "job", id: running.job.id })
+      ? this.#deps.accounting.query({ name: "job", id: running.job.id })
       : undefined;
     if (!job || !this.#printsAlone(job) || this.#stopped) return;
     const avoid = [...tried, running.reservation.printer];
@@ -408,7 +408,7 @@ export class Arrivals {
     const isAwaited = standsThere || (job.holdUntil !== undefined && this.#tried.get(job.id)?.times === 1);
     if (user === undefined || !isAwaited) return;
     const told = { user, job: job.id, title: job.title, refusal: running };
-    await this.#surely(() => this.#deps.accounting.propose({ name: "tell-refusal", ...told, by: this.#by }));
+    await this.#surely(() => this.#deps.accounting.execute({ name: "tell-refusal", ...told, by: this.#by }));
   }
 
   /** Resolves for all who wait at the same moment. */

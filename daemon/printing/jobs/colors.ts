@@ -5,14 +5,14 @@ import type { Job } from "../../domain/job.ts";
 import { keepsColor } from "../../domain/right.ts";
 
 export function mayKeepColor(
-  accounting: Pick<Accounting, "ask">,
+  accounting: Pick<Accounting, "query">,
   { sender: { user: id } }: Job,
   printer: PrinterName,
 ): boolean {
-  const user = id === undefined ? undefined : accounting.ask({ name: "user", id });
+  const user = id === undefined ? undefined : accounting.query({ name: "user", id });
   return keepsColor(
-    accounting.ask({ name: "rights" }),
+    accounting.query({ name: "rights" }),
     user?.groups,
-    accounting.ask({ name: "printer", printer }),
+    accounting.query({ name: "printer", printer }),
   );
 }

@@ -12,7 +12,7 @@ import { plainPdf, plainText } from "../documents/plain-pdf.ts";
 import type { PrinterDevice } from "../printers/drivers/contract.ts";
 
 export interface CoverSheetParts {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly language: () => Language;
   /** The place's; undefined: the box's own. */
   readonly zone?: string | undefined;
@@ -57,9 +57,9 @@ export function coverSheets({
     `${sender.user ?? sender.address} ${printer}`;
 
   const print: CoverSheets["print"] = async (id, device, printer, signal) => {
-    const job = accounting.ask({ name: "job", id });
+    const job = accounting.query({ name: "job", id });
     if (!job?.coverSheet || lying.has(placeOf(job, printer))) return;
-    const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
+    const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
     const bytes = pageOf(
       owner ? owner.name : job.sender.named,
       job.title,
@@ -103,7 +103,7 @@ export function coverSheets({
   return {
     print,
     followed: (id, printer) => {
-      const job = accounting.ask({ name: "job", id });
+      const job = accounting.query({ name: "job", id });
       if (job) lying.delete(placeOf(job, printer));
     },
   };

@@ -17,7 +17,7 @@ export interface CopiesDeps {
   readonly peers: DocumentPeers;
   readonly documents: Pick<Documents, "take" | "offered">;
   readonly spool: Pick<Spool, "has" | "usage">;
-  readonly accounting: Pick<Accounting, "ask" | "propose" | "follow">;
+  readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
   readonly seen: DocumentsDeps["seen"];
   /** Names of the boxes that are asked, in this order. None: no copies. */
   readonly keepers: readonly string[];
@@ -57,7 +57,7 @@ export class DocumentReplicas {
     const asking = every(askEveryMs, "second copies", () => this.#offer(), deps);
     this.#asking = asking;
     this.#unfollow = deps.accounting.follow((fact) => {
-      if (fact.kind === "job" && !fact.ended && this.#lacks(fact.job)) void asking.soon();
+      if (fact.kind === "job" && !fact.ended && this.#lacks(fact.job)) void asking.runNow();
     });
   }
 
@@ -76,18 +76,18 @@ export class DocumentReplicas {
   #lacks(job: Job): boolean {
     const { box, accounting, spool } = this.#deps;
     if (job.spoolBox !== box || !isHeld(job) || !job.document?.facts || !spool.has(job.id)) return false;
-    if (job.copy !== undefined && accounting.ask({ name: "box", id: job.copy })?.removed === undefined)
+    if (job.copy !== undefined && accounting.query({ name: "box", id: job.copy })?.removed === undefined)
       return false;
-    return accounting.ask({ name: "queue", queue: job.queue })?.mode === "pull";
+    return accounting.query({ name: "queue", queue: job.queue })?.mode === "pull";
   }
 
   async #offer(): Promise<void> {
     const { accounting, documents, peers, keepers, seen, box, log } = this.#deps;
-    const lacking = accounting.ask({ name: "jobs", held: true }).filter((job) => this.#lacks(job));
+    const lacking = accounting.query({ name: "jobs", held: true }).filter((job) => this.#lacks(job));
     const jobs = lacking.slice(0, mostAtOnce).map(({ id }) => id);
     for (const id of documents.offered.keys()) if (!jobs.includes(id)) documents.offered.delete(id);
     if (jobs.length === 0) return;
-    const boxes = accounting.ask({ name: "boxes" }).filter((one) => !one.removed && one.id !== box);
+    const boxes = accounting.query({ name: "boxes" }).filter((one) => !one.removed && one.id !== box);
     for (const { id: keeper } of keepers.flatMap((name) => boxes.find((one) => one.name === name) ?? [])) {
       if (seen(keeper)?.silent) continue;
       for (const id of jobs) documents.offered.set(id, keeper);
@@ -118,12 +118,12 @@ export class DocumentReplicas {
   /** Receives a copy. Retention destroys one that the ledger never names. */
   async #keep(id: JobId, from: BoxId): Promise<void> {
     const { accounting, documents, spool, mostBytes, log } = this.#deps;
-    const job = accounting.ask({ name: "job", id });
+    const job = accounting.query({ name: "job", id });
     if (job?.spoolBox !== from || !isHeld(job)) return;
     if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes)
       return log.warn("no room for a second copy", { job: id, from });
     if (!spool.has(id)) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
-    const kept = await accounting.propose({ name: "keep-copy", job: id, by: this.#by });
+    const kept = await accounting.execute({ name: "keep-copy", job: id, by: this.#by });
     if (isRefusal(kept)) log.info("a second copy is not needed any more", { job: id, refused: kept.refused });
   }
 }

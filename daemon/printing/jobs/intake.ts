@@ -146,7 +146,7 @@ export class Intake {
   async open(submission: Submission): Promise<Job | Refusal> {
     if (submission.queue.closed) return closed(submission);
     const filler = fillsFor(submission.sender);
-    if (this.#openPlaces.full(filler))
+    if (this.#openPlaces.reachedLimit(filler))
       throw new Fault("overloaded", "too many open jobs", { retry: "later" });
     this.#openPlaces.take(filler);
     try {
@@ -155,7 +155,7 @@ export class Intake {
       return isRefusal(file) ? file : this.#awaitDocument(job, file);
     } finally {
       // Counted by itself from here on, if it is open.
-      this.#openPlaces.give(filler);
+      this.#openPlaces.release(filler);
     }
   }
 
@@ -200,12 +200,12 @@ export class Intake {
   }
 
   /** Its replicated record is committed, and visible to `ask`. */
-  settled(id: JobId): void {
+  markRecorded(id: JobId): void {
     this.#fresh.delete(id);
   }
 
-  /** Waits for {@link settled}, so that a client may cancel or hold the job it sent a moment ago. False: still not committed after `ms`. */
-  whenSettled(id: JobId, ms = settleWaitMs): Promise<boolean> {
+  /** Waits for {@link markRecorded}, so that a client may cancel or hold the job it sent a moment ago. False: still not committed after `ms`. */
+  whenRecorded(id: JobId, ms = settleWaitMs): Promise<boolean> {
     return new Promise((resolve) => {
       const stopTimer = this.#parts.clock.after(ms, () => {
         stopWaiting();
@@ -250,13 +250,13 @@ export class Intake {
 
   async #counted<T>(sender: Sender, act: () => Promise<T>): Promise<T> {
     const filler = fillsFor(sender);
-    if (this.#incoming.full(filler))
+    if (this.#incoming.reachedLimit(filler))
       throw new Fault("overloaded", "too many documents at once", { retry: "now" });
     this.#incoming.take(filler);
     try {
       return await act();
     } finally {
-      this.#incoming.give(filler);
+      this.#incoming.release(filler);
     }
   }
 
@@ -394,7 +394,7 @@ export class Intake {
 
   #leaveOpen({ job, stopTimer }: OpenJob): void {
     stopTimer();
-    if (this.#open.delete(job.id)) this.#openPlaces.give(fillsFor(job.sender));
+    if (this.#open.delete(job.id)) this.#openPlaces.release(fillsFor(job.sender));
   }
 
   #accept(job: Job, document: JobDocument, why: "sent" | "found" = "sent"): Job {

@@ -66,7 +66,7 @@ export async function settleSpool(
 /** Other boxes' documents that a crash left, but for second copies: none is printed any more. Of one that was being sent, the record stays until it is settled. */
 async function destroyGuests({ accounting, box }: Parts, spool: Spool): Promise<void> {
   for (const id of await spool.ids()) {
-    if (accounting.ask({ name: "job", id })?.copy === box) continue;
+    if (accounting.query({ name: "job", id })?.copy === box) continue;
     const found = await spool.header(id).catch(() => undefined);
     if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined)
       await spool.destroy(id);
@@ -80,7 +80,7 @@ const numbersLookedAt = 5_000;
 export function highestNumber({ accounting, books, box }: Parts): number {
   let highest = books.highestNumber(box, numbersLookedAt);
   const see = (number: number): void => void (highest = Math.max(highest, number));
-  for (const job of accounting.ask({ name: "jobs" })) if (job.spoolBox === box) see(job.number);
+  for (const job of accounting.query({ name: "jobs" })) if (job.spoolBox === box) see(job.number);
   for (const { row } of accounting.rows(Number.POSITIVE_INFINITY))
     if (row.kind === "job" && row.spoolBox === box) see(row.number);
   return highest;
@@ -88,9 +88,9 @@ export function highestNumber({ accounting, books, box }: Parts): number {
 
 /** Fate of a file's job according to the state, the outbox and the ledger. */
 function fateOf({ accounting, books, box }: Parts, id: JobId): LeftoverState {
-  if (accounting.ask({ name: "job", id })) return "live";
+  if (accounting.query({ name: "job", id })) return "live";
   // The job ended elsewhere, and its delivery from here is not settled.
-  if (accounting.ask({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
+  if (accounting.query({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
     return "live";
   const onItsWay = accounting
     .rows(Number.POSITIVE_INFINITY)

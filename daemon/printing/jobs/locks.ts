@@ -20,9 +20,9 @@ import type { Intake } from "./intake.ts";
 import type { Spool } from "../spool/spool.ts";
 
 export interface LocksParts {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: Pick<Spool, "read">;
-  readonly intake: Pick<Intake, "submit" | "whenSettled">;
+  readonly intake: Pick<Intake, "submit" | "whenRecorded">;
   readonly inspection: Pick<Inspection, "unlock">;
   readonly verify: Secrets["verifySecret"];
   readonly tries: Pick<SignInAttempts, "attempt">;
@@ -73,7 +73,7 @@ export class Locks {
 
   async unlock(id: JobId, secret: string, by: Actor, lasts: VisitLasts): Promise<UnlockDone | Refusal> {
     const { accounting, box, peers, clock } = this.#parts;
-    const job = accounting.ask({ name: "job", id });
+    const job = accounting.query({ name: "job", id });
     const lock = job && isHeld(job) ? this.of(job) : undefined;
     if (!job || lock === undefined) return refuse("job-not-possible");
     if (lock === "pin") return this.#typed(job, secret, lasts);
@@ -109,7 +109,7 @@ export class Locks {
 
   /** Opens a locked document at the box that has it. */
   async #unlockDocument(id: JobId, secret: string, by: Actor): Promise<UnlockDone | Refusal> {
-    const job = this.#parts.accounting.ask({ name: "job", id });
+    const job = this.#parts.accounting.query({ name: "job", id });
     if (!job || !isHeld(job) || lockOf(job) !== "document" || this.#busy.has(id))
       return refuse("job-not-possible");
     this.#busy.add(id);
@@ -128,17 +128,17 @@ export class Locks {
     });
     if (isRefusal(opened)) return opened;
     const cancel = (id: JobId) =>
-      accounting.propose({ name: "cancel-job", job: id, reason: "opened with its password", by });
+      accounting.execute({ name: "cancel-job", job: id, reason: "opened with its password", by });
     try {
       // The job may have been deleted since, or given to another user.
-      const now = accounting.ask({ name: "job", id: job.id });
-      const queue = now && accounting.ask({ name: "queue", queue: now.queue });
+      const now = accounting.query({ name: "job", id: job.id });
+      const queue = now && accounting.query({ name: "queue", queue: now.queue });
       if (!queue || !isHeld(now)) return refuse("job-not-possible");
       const { sender, title, ticket } = now;
       const submission = { queue, sender, title, ticket, heldByClient: false, ...alongWith(now) };
       const copy = await intake.submit(submission, "application/pdf", piecesOf(opened.pdf));
       if (isRefusal(copy)) return copy;
-      await intake.whenSettled(copy.id);
+      await intake.whenRecorded(copy.id);
       const gone = await cancel(job.id);
       if (!isRefusal(gone)) return done;
       await cancel(copy.id);

@@ -59,7 +59,7 @@ export function deliverOriginals(parts: OriginalDeliveryParts): Deliver {
     };
     if (raw) return send(asOriginal, job, reservation, following);
     const makeModel =
-      accounting.ask({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
+      accounting.query({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
     const accountingCode = facts.driver?.options?.includes("user-code")
       ? undefined
       : codeFor(parts, reservation.printer, reservation.id);

@@ -11,9 +11,9 @@ import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { Releases, RunningRelease } from "./release.ts";
 
 export interface PoolDeps {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly releases: Pick<Releases, "release">;
-  readonly monitor: Pick<PrinterMonitor, "condition" | "again">;
+  readonly monitor: Pick<PrinterMonitor, "condition" | "pollNow">;
 }
 
 export interface PoolRequest {
@@ -138,12 +138,12 @@ export class Pools {
     const facts = job.document?.facts;
     if (!facts) return [];
     const offers = queue.printers.flatMap((printer) => {
-      const quote = accounting.ask({ name: "quote", job: job.id, printer });
+      const quote = accounting.query({ name: "quote", job: job.id, printer });
       if (isRefusal(quote)) return [];
       const changes = leftOut(
         job.ticket,
         facts,
-        accounting.ask({ name: "printer", printer })?.capabilities,
+        accounting.query({ name: "printer", printer })?.capabilities,
       ).length;
       return [{ printer, price: quote.total, changes }];
     });
@@ -157,7 +157,7 @@ export class Pools {
 
   #reservationsAt(printer: PrinterName): number {
     return this.#deps.accounting
-      .ask({ name: "reservations" })
+      .query({ name: "reservations" })
       .filter((reservation) => reservation.printer === printer).length;
   }
 
@@ -170,7 +170,7 @@ export class Pools {
   #poll(printer: PrinterName): Promise<void> {
     const poll =
       this.#polls.get(printer) ??
-      this.#deps.monitor.again(printer).finally(() => this.#polls.delete(printer));
+      this.#deps.monitor.pollNow(printer).finally(() => this.#polls.delete(printer));
     this.#polls.set(printer, poll);
     return poll;
   }

@@ -18,7 +18,7 @@ export class SentLately {
   readonly #last = new Map<string, SentDocument>();
 
   /** The job, marked where it is the second of its kind. */
-  marked(job: Job): Job {
+  markDuplicate(job: Job): Job {
     if (!job.document) return job;
     const meant = sameDocumentKey(job);
     const before = this.#last.get(meant);

@@ -21,7 +21,7 @@ export interface DeliveryRecord {
 }
 
 export interface RecoveryDeps {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: {
     deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>;
     clearDelivery(id: JobId): Promise<void>;
@@ -76,7 +76,7 @@ export class Recovery {
   /** One pass over every open reservation of this box that no running release looks after. Run at start, then every few seconds. */
   async pass(): Promise<void> {
     const mine = this.#deps.accounting
-      .ask({ name: "reservations" })
+      .query({ name: "reservations" })
       .filter((reservation) => reservation.settler === this.#deps.box);
     await Promise.all(mine.map((reservation) => this.#resolve(reservation)));
   }
@@ -135,7 +135,7 @@ export class Recovery {
   }
 
   async #void(reservation: Reservation): Promise<void> {
-    const voided = await this.#deps.accounting.propose({
+    const voided = await this.#deps.accounting.execute({
       name: "void",
       reservation: reservation.id,
       job: reservation.job,

@@ -67,7 +67,7 @@ export interface ReleaseSpool {
 }
 
 export interface ReleaseDeps {
-  readonly accounting: Pick<Accounting, "propose" | "ask">;
+  readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: ReleaseSpool;
   readonly deliver: Deliver;
   /** Says whether a secret is needed here before the job may be printed. */
@@ -129,8 +129,8 @@ export class Releases {
       if (this.#stopped || this.#running.has(id)) return refuse("job-not-possible");
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
-      const job = this.#deps.accounting.ask({ name: "job", id });
-      const reservation = this.#deps.accounting.ask({ name: "reservation", id: reserved.id });
+      const job = this.#deps.accounting.query({ name: "job", id });
+      const reservation = this.#deps.accounting.query({ name: "reservation", id: reserved.id });
       return job && reservation ? this.#start(job, reservation) : refuse("job-not-found");
     });
   }
@@ -145,15 +145,15 @@ export class Releases {
     return this.#exclusive(id, async () => {
       await this.#cleared(id);
       if (this.#stopped) return refuse("job-not-possible");
-      const before = accounting.ask({ name: "job", id });
+      const before = accounting.query({ name: "job", id });
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
-      if (accounting.ask({ name: "resolution", id: reserved.id }))
+      if (accounting.query({ name: "resolution", id: reserved.id }))
         return refuse("job-not-possible", { reservation: reserved.id });
-      const job = accounting.ask({ name: "job", id });
+      const job = accounting.query({ name: "job", id });
       // A reservation of an earlier asking is this process's already, or recovery's, or over.
       const made = before?.reservation !== reserved.id && job?.reservation === reserved.id;
-      const reservation = accounting.ask({ name: "reservation", id: reserved.id });
+      const reservation = accounting.query({ name: "reservation", id: reserved.id });
       if (made && reservation) {
         await this.#cleared(id); // the attempt before may have ended only while this one was being reserved
         this.#start(job, reservation);
@@ -165,7 +165,7 @@ export class Releases {
   /** An attempt that is over still clears up behind itself. The next one begins after that, or its delivery record would be cleared too. */
   async #cleared(id: JobId): Promise<void> {
     const running = this.#running.get(id);
-    if (!running || running.reservation.id === this.#deps.accounting.ask({ name: "job", id })?.reservation)
+    if (!running || running.reservation.id === this.#deps.accounting.query({ name: "job", id })?.reservation)
       return;
     await running.done.catch(() => undefined);
   }
@@ -184,17 +184,17 @@ export class Releases {
 
   async #reserve({ opened, ...request }: ReleaseRequest | OnceRequest): Promise<ReservationAnswer | Refusal> {
     const { accounting, box, locked, isLeaving, refuses } = this.#deps;
-    const job = accounting.ask({ name: "job", id: request.job });
+    const job = accounting.query({ name: "job", id: request.job });
     if (job && isHeld(job) && isLeaving?.(job.id)) return refuse("job-not-found");
     if (job?.pin !== undefined && isHeld(job) && !opened && locked?.(job))
       return refuse("job-password-wait", request.by.kind === "operator" ? { number: job.number } : undefined);
     const unfit = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
     const reserved =
       unfit ??
-      (await accounting.propose({
+      (await accounting.execute({
         name: "reserve",
         settler: box,
-        engines: accounting.ask({ name: "engines" }),
+        engines: accounting.query({ name: "engines" }),
         ...request,
       }));
     if (isRefusal(reserved)) await this.refused(request, reserved);
@@ -209,7 +209,7 @@ export class Releases {
     const { accounting, clock, log } = this.#deps;
     if (passing.has(refusal.refused)) return;
     const recorded = accounting
-      .propose({ name: "record-refusal", job, printer, refusal, by })
+      .execute({ name: "record-refusal", job, printer, refusal, by })
       .catch((error: unknown) =>
         log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }),
       );
@@ -303,7 +303,7 @@ export class Releases {
   ): Parameters<Deliver>[0] {
     const { ticket } = reservation;
     const { user, named } = job.sender;
-    const owner = user && this.#deps.accounting.ask({ name: "user", id: user });
+    const owner = user && this.#deps.accounting.query({ name: "user", id: user });
     return {
       reference: reservation.id,
       title: job.title,
@@ -321,7 +321,7 @@ export class Releases {
     const by: Actor = { kind: "box", name: this.#deps.box };
     const document: JobDocument = { format, bytes, hash, problem: "document-damaged" };
     try {
-      await this.#deps.accounting.propose({ name: "describe-document", job, document, by });
+      await this.#deps.accounting.execute({ name: "describe-document", job, document, by });
     } catch (error) {
       this.#deps.log.warn("a damaged document is told of at its next release", { error, job });
     }
@@ -357,7 +357,7 @@ export class Releases {
   async #left(id: JobId): Promise<void> {
     const { documents, accounting, log } = this.#deps;
     const job =
-      documents && (accounting.ask({ name: "job", id }) ?? accounting.ask({ name: "ended-job", id })?.job);
+      documents && (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
     if (job)
       await documents
         .leave(job)
@@ -370,7 +370,7 @@ export class Releases {
   ): Promise<SettlementAnswer> {
     for (;;) {
       try {
-        const settled = await this.#deps.accounting.propose({
+        const settled = await this.#deps.accounting.execute({
           name: "settle",
           reservation: reservation.id,
           evidence,

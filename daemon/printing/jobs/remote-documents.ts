@@ -46,7 +46,7 @@ export interface DocumentsDeps {
   readonly box: BoxId;
   readonly peers: DocumentPeers;
   readonly spool: Pick<Spool, "read" | "header" | "has" | "create" | "destroy" | "handed">;
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   /** Last answer of another box; undefined: not asked yet. */
   readonly seen: (box: BoxId) => SourceStatus | undefined;
   readonly clock: Clock;
@@ -135,10 +135,10 @@ export class Documents {
     const { box, accounting, seen } = this.#deps;
     const isThere = (one: BoxId): boolean =>
       one === box ||
-      (accounting.ask({ name: "box", id: one })?.removed === undefined && seen(one)?.silent !== true);
+      (accounting.query({ name: "box", id: one })?.removed === undefined && seen(one)?.silent !== true);
     if (isThere(spoolBox) || (copy !== undefined && isThere(copy))) return undefined;
     const at = seen(spoolBox)?.at;
-    return { box: accounting.ask({ name: "box", id: spoolBox })?.name ?? "", ...defined({ seenAt: at }) };
+    return { box: accounting.query({ name: "box", id: spoolBox })?.name ?? "", ...defined({ seenAt: at }) };
   }
 
   /** The document is here, whole and the right one, when it resolves. Throws Fault document-elsewhere: nothing was sent, nothing will be. */
@@ -250,7 +250,7 @@ export class Documents {
     const isOpen =
       before !== undefined &&
       before.reservation !== reservation &&
-      accounting.ask({ name: "resolution", id: before.reservation }) === undefined;
+      accounting.query({ name: "resolution", id: before.reservation }) === undefined;
     if (isOpen)
       return problem(
         409,
@@ -289,8 +289,8 @@ export class Documents {
     const { accounting, clock } = this.#deps;
     const until = clock.monotonic() + seenWithinMs;
     for (;;) {
-      const job = accounting.ask({ name: "job", id });
-      const made = accounting.ask({ name: "reservation", id: reservation });
+      const job = accounting.query({ name: "job", id });
+      const made = accounting.query({ name: "reservation", id: reservation });
       if (job?.reservation === reservation && made?.settler === node && made.job === id) return job;
       if (clock.monotonic() > until) return undefined;
       await clock.sleep(lookEveryMs);

@@ -72,7 +72,7 @@ export interface RetentionParts {
 
 export interface Retention {
   /** Looks now. */
-  look(): Promise<void>;
+  sweep(): Promise<void>;
   /** A job has ended: its bytes go at once, unless it was printed and they stay for a while. */
   ended(id: JobId, printed: boolean): Promise<void>;
   /** Says whether the document of a printed job is still there. */
@@ -132,7 +132,7 @@ export function createRetention(parts: RetentionParts): Retention {
   };
 
   return {
-    look,
+    sweep: look,
     keeps,
     ended: async (id, wasPrinted) => {
       const keptMs = wasPrinted ? parts.keepPrintedMs() : 0;

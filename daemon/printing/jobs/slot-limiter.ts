@@ -11,7 +11,7 @@ export class SlotLimiter {
   }
 
   /** Reason for a refusal: this client has as many as it may, or all places are taken. */
-  full(filler: string): "each" | "all" | undefined {
+  reachedLimit(filler: string): "each" | "all" | undefined {
     if ((this.#taken.get(filler) ?? 0) >= this.#each) return "each";
     return this.#count >= this.#all ? "all" : undefined;
   }
@@ -22,7 +22,7 @@ export class SlotLimiter {
     this.#taken.set(filler, (this.#taken.get(filler) ?? 0) + 1);
   }
 
-  give(filler: string): void {
+  release(filler: string): void {
     this.#count -= 1;
     const left = (this.#taken.get(filler) ?? 1) - 1;
     if (left > 0) this.#taken.set(filler, left);

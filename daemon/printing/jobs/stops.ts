@@ -21,7 +21,7 @@ export interface StopRequest {
 }
 
 export interface StopsParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly releases: Pick<Releases, "running">;
   readonly recovery: Pick<Recovery, "stop">;
   /** Absent: this box works alone. */
@@ -58,7 +58,7 @@ export class Stops {
     const { accounting, box, peers } = this.#parts;
     const reservation = this.#reservationOf(request.job);
     if (!reservation)
-      return refuse(accounting.ask({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found");
+      return refuse(accounting.query({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found");
     if (reservation.settler === box || !peers) return this.#here(request, reservation);
     return this.#there(peers, request, reservation);
   }
@@ -67,8 +67,8 @@ export class Stops {
     const { accounting, releases } = this.#parts;
     const running = releases.running(id);
     if (running) return running.reservation;
-    const reservation = accounting.ask({ name: "job", id })?.reservation;
-    return reservation && accounting.ask({ name: "reservation", id: reservation });
+    const reservation = accounting.query({ name: "job", id })?.reservation;
+    return reservation && accounting.query({ name: "reservation", id: reservation });
   }
 
   async #here(request: StopRequest, { id, printer }: Reservation): Promise<StopResult> {
@@ -90,7 +90,7 @@ export class Stops {
     settled: SettlementAnswer,
   ): Promise<Pick<StopResult, "settled" | "deleted">> {
     if (reason === undefined || !settled.heldAgain) return { settled };
-    const gone = await this.#parts.accounting.propose({ name: "cancel-job", job, reason, by });
+    const gone = await this.#parts.accounting.execute({ name: "cancel-job", job, reason, by });
     return isRefusal(gone) ? { settled } : { settled, deleted: true };
   }
 
@@ -107,8 +107,8 @@ export class Stops {
       return JSON.parse(await textOf(body)) as StopResult | Refusal;
     } catch (error) {
       log.warn("the box that prints a job does not answer", { box: settler, job: request.job, error });
-      const box = accounting.ask({ name: "box", id: settler });
-      const at = accounting.ask({ name: "printer", printer });
+      const box = accounting.query({ name: "box", id: settler });
+      const at = accounting.query({ name: "printer", printer });
       return refuse("job-prints-elsewhere", {
         box: box?.name ?? settler,
         printer: at ? displayName(at) : printer,

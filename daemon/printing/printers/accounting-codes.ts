@@ -13,7 +13,7 @@ import { postScriptCodeLine } from "./drivers/accounting-code.ts";
 import type { PrinterDevice, PrintOrder } from "./drivers/contract.ts";
 
 export interface AccountingCodeDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "mac" | "unseal">;
 }
 
@@ -34,12 +34,12 @@ export function refuseWithoutCode(
   job: Job,
   name: PrinterName,
 ): Refusal | undefined {
-  const printer = deps.accounting.ask({ name: "printer", printer: name });
+  const printer = deps.accounting.query({ name: "printer", printer: name });
   const { user, visit } = job.sender;
   if (!printer?.accounting?.payers || user === undefined || visit || job.order !== undefined)
     return undefined;
   if (
-    deps.accounting.ask({ name: "queue", queue: job.queue })?.mode === "tracked" ||
+    deps.accounting.query({ name: "queue", queue: job.queue })?.mode === "tracked" ||
     copierCodeOf(deps, user)
   )
     return undefined;
@@ -53,7 +53,7 @@ export function codeFor(
   reference: ReservationId,
 ): AccountingCode | undefined {
   const { accounting, secrets } = deps;
-  const setting = accounting.ask({ name: "printer", printer: name })?.accounting;
+  const setting = accounting.query({ name: "printer", printer: name })?.accounting;
   if (!setting) return undefined;
   const { make } = setting;
   const own = unsealCode(secrets, setting);
@@ -62,8 +62,8 @@ export function codeFor(
       retry: "never",
       trouble: "printer-cannot",
     });
-  const [hold] = (setting.payers && accounting.ask({ name: "reservation", id: reference })?.holds) || [];
-  const payer = hold && accounting.ask({ name: "user", id: ownerOf(hold.account) });
+  const [hold] = (setting.payers && accounting.query({ name: "reservation", id: reference })?.holds) || [];
+  const payer = hold && accounting.query({ name: "user", id: ownerOf(hold.account) });
   const code = payer && copierCodeOf(deps, payer.id)?.code;
   if (!payer || code === undefined) return { make, ...own };
   // The list for a Konica Minolta names each account by its login.
@@ -76,7 +76,7 @@ export function withAccountingCodes(
   device: PrinterDevice,
   name: PrinterName,
 ): PrinterDevice {
-  const printer = () => deps.accounting.ask({ name: "printer", printer: name });
+  const printer = () => deps.accounting.query({ name: "printer", printer: name });
   return {
     status: (signal) => device.status(signal),
     recall: (...args) => device.recall(...args),

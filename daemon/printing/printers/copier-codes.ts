@@ -8,7 +8,7 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 interface CodeParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "mac">;
 }
 
@@ -44,7 +44,7 @@ function candidate(
 export function copierCodeOf({ accounting, secrets }: CodeParts, user: UserId): CopierCode | undefined {
   for (const attempt of attempts) {
     const { index, ...code } = candidate(secrets, user, attempt);
-    const owner = accounting.ask({ name: "copier-code-owner", index });
+    const owner = accounting.query({ name: "copier-code-owner", index });
     if (owner === undefined) return undefined;
     if (owner === user) return code;
   }
@@ -61,7 +61,7 @@ export async function giveCopierCodes(
     const people = users
       .slice(from, from + givenAtOnce)
       .map((user) => ({ user, indexes: attempts.map((attempt) => candidate(secrets, user, attempt).index) }));
-    const given = await accounting.propose({ name: "give-copier-codes", by, people });
+    const given = await accounting.execute({ name: "give-copier-codes", by, people });
     if (isRefusal(given)) return given;
   }
   return undefined;

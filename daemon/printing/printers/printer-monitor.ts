@@ -39,7 +39,7 @@ export interface PrinterCondition {
 }
 
 export interface PrinterMonitorParts extends DeviceDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly random: Random;
   readonly log: Log;
   readonly box: BoxId;
@@ -90,7 +90,7 @@ export class PrinterMonitor {
 
   /** Throws Fault printer-failed for a printer that is not set up. */
   addressOf(name: PrinterName): string {
-    const printer = this.#parts.accounting.ask({ name: "printer", printer: name });
+    const printer = this.#parts.accounting.query({ name: "printer", printer: name });
     if (!printer) throw new Fault("printer-failed", `printer ${name} is not set up`, { retry: "never" });
     return printer.uri;
   }
@@ -98,7 +98,7 @@ export class PrinterMonitor {
   /** The one at its address, or at the one it had. Throws Fault printer-failed where there is none, or no driver takes it. */
   deviceFor(name: PrinterName, uri = this.addressOf(name)): PrinterDevice {
     const known = this.#devices.get(name);
-    const snmp = this.#parts.accounting.ask({ name: "printer", printer: name })?.snmp;
+    const snmp = this.#parts.accounting.query({ name: "printer", printer: name })?.snmp;
     if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user)
       return known.device;
     const driver = openPrinter(uri, this.#depsFor(snmp));
@@ -112,7 +112,7 @@ export class PrinterMonitor {
   /** SNMP users of this site: a new printer may know them, too. */
   readers(): readonly SnmpUser[] {
     const { accounting, snmp } = this.#parts;
-    const own = accounting.ask({ name: "printers" }).flatMap((printer) => this.#userOf(printer.snmp) ?? []);
+    const own = accounting.query({ name: "printers" }).flatMap((printer) => this.#userOf(printer.snmp) ?? []);
     const all = [...(snmp?.user ? [snmp.user] : []), ...own];
     return [...new Map(all.map((user) => [JSON.stringify(user), user])).values()];
   }
@@ -152,7 +152,7 @@ export class PrinterMonitor {
     try {
       const told = await this.deviceFor(name).capabilities(inTime());
       await this.#look(name, inTime());
-      const before = this.#parts.accounting.ask({ name: "printer", printer: name })?.capabilities;
+      const before = this.#parts.accounting.query({ name: "printer", printer: name })?.capabilities;
       // One that is silent now, asleep or busy with another's job, can what it said before.
       const capabilities = told.askedAt === 0 && before ? before : told;
       const refused = await this.#report({ printer: name, capabilities }, !sameAs(before, capabilities));
@@ -196,7 +196,7 @@ export class PrinterMonitor {
   }
 
   conditions(): readonly PrinterCondition[] {
-    return this.#parts.accounting.ask({ name: "printers" }).map(({ name }) => this.condition(name));
+    return this.#parts.accounting.query({ name: "printers" }).map(({ name }) => this.condition(name));
   }
 
   condition(name: PrinterName): PrinterCondition {
@@ -223,28 +223,28 @@ export class PrinterMonitor {
 
   /** A job knows sooner how its printer is than the next round does; at its end the printer is asked. */
   heard(name: PrinterName, progress: Progress | undefined): void {
-    if (progress === undefined) void this.again(name);
+    if (progress === undefined) void this.pollNow(name);
     else if (progress.state === "stopped")
       this.#stands({ name, state: "stopped", reasons: progress.reasons ?? [] });
     else if (progress.state !== "waiting") this.#stands({ name, state: "processing", reasons: [] });
   }
 
   /** Asks one printer how it is, now. */
-  async again(name: PrinterName): Promise<void> {
+  async pollNow(name: PrinterName): Promise<void> {
     // A job may end after the box has stopped and closed its store.
     if (this.#closing.signal.aborted) return;
-    const printer = this.#parts.accounting.ask({ name: "printer", printer: name });
+    const printer = this.#parts.accounting.query({ name: "printer", printer: name });
     if (printer) await this.#visit(printer);
   }
 
   /** Polls printers that had stopped when they were last asked: a person may be repairing them. */
-  async stopped(): Promise<void> {
-    for (const { name, state } of this.conditions()) if (state === "stopped") await this.again(name);
+  async pollStopped(): Promise<void> {
+    for (const { name, state } of this.conditions()) if (state === "stopped") await this.pollNow(name);
   }
 
   /** One round: every printer's state, and what it can do where that is not known or was asked long ago. A silent printer is noted, not waited for. */
-  async round(): Promise<void> {
-    const printers = [...this.#parts.accounting.ask({ name: "printers" })].values();
+  async pollAll(): Promise<void> {
+    const printers = [...this.#parts.accounting.query({ name: "printers" })].values();
     const asker = async (): Promise<void> => {
       for (const printer of printers) if (!this.#closing.signal.aborted) await this.#visit(printer);
     };
@@ -268,7 +268,7 @@ export class PrinterMonitor {
   async #look(name: PrinterName, signal: AbortSignal): Promise<void> {
     const { lifeCount, mediaReady, loaded, ...told } = await this.deviceFor(name).status(signal);
     this.#stands({ name, ...told });
-    const known = this.#parts.accounting.ask({ name: "printer", printer: name })?.capabilities;
+    const known = this.#parts.accounting.query({ name: "printer", printer: name })?.capabilities;
     // Other paper is loaded: the next round asks for the capabilities.
     if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join())
       this.#probedAt.delete(name);
@@ -284,7 +284,7 @@ export class PrinterMonitor {
   ): Promise<Refusal | undefined> {
     if (!changed) return undefined;
     const by: Actor = { kind: "box", name: this.#parts.box };
-    const outcome = await this.#parts.accounting.propose({ name: "report-printer", by, ...told });
+    const outcome = await this.#parts.accounting.execute({ name: "report-printer", by, ...told });
     return isRefusal(outcome) ? outcome : undefined;
   }
 }

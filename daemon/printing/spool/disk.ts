@@ -142,7 +142,7 @@ export class DirectorySync {
   }
 
   /** The entry of a new file which is synced itself. */
-  entered(): Promise<void> | undefined {
+  syncNewEntry(): Promise<void> | undefined {
     return this.withFile ? undefined : this.sync();
   }
 

@@ -82,8 +82,8 @@ export class SpoolQuota {
   }
 
   /** Reason why one more job cannot be kept. */
-  refusesJob(person: string): Refusal | undefined {
-    const full = this.jobs.full(person);
+  checkJob(person: string): Refusal | undefined {
+    const full = this.jobs.reachedLimit(person);
     if (full === undefined) return undefined;
     return full === "each"
       ? refuse("spool-quota-reached", { jobs: this.limits.personJobs })
@@ -95,7 +95,7 @@ export class SpoolQuota {
   }
 
   leave(person: string): void {
-    this.jobs.give(person);
+    this.jobs.release(person);
   }
 
   take(person: string, bytes: number): void {

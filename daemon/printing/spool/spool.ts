@@ -276,7 +276,7 @@ export class Spool {
       throw diskFault(error, "asking for free space");
     });
     const refused =
-      this.room.refusesJob(person) ?? this.room.refuses(person, 0, Math.max(announced, blocks(0)));
+      this.room.checkJob(person) ?? this.room.refuses(person, 0, Math.max(announced, blocks(0)));
     if (refused) return refused;
     const ended = (id: JobId, cost: number | undefined): void => {
       this.writing.delete(id);

@@ -202,7 +202,7 @@ export class SpoolWriter implements SpoolFile {
     const file = await this.open();
     await this.drain(sealing, file);
     await datasync(file);
-    if (!this.entryDurable) await this.parts.directory.entered();
+    if (!this.entryDurable) await this.parts.directory.syncNewEntry();
     this.entryDurable = true;
   }
 

@@ -57,7 +57,7 @@ export class Mailer {
     this.#servers = new MailServers(parts.config, parts.clock);
     this.#ready = this.#read();
     this.#task = every(lookEveryMs, "send mail", () => this.#sendDue(), parts);
-    void this.#ready.then(() => this.#task.soon());
+    void this.#ready.then(() => this.#task.runNow());
   }
 
   /** Says whether the settings name a mail server and a sender. */
@@ -77,7 +77,7 @@ export class Mailer {
     const { clock, random } = this.#parts;
     const at = clock.now();
     await this.#keep({ id: id ?? uuidv7(at, random), mail, at, tries: 0, nextAt: at });
-    void this.#task.soon();
+    void this.#task.runNow();
     return true;
   }
 
@@ -97,7 +97,7 @@ export class Mailer {
     await this.#ready;
     for (const { failedAt: _, ...mail } of this.pending())
       await this.#keep({ ...mail, tries: 0, nextAt: this.#parts.clock.now() });
-    void this.#task.soon();
+    void this.#task.runNow();
   }
 
   async close(): Promise<void> {

@@ -59,7 +59,7 @@ export class Guard {
   }
 
   /** This box listens there, or its etcd does. */
-  listens(ports: readonly (number | undefined)[]): void {
+  addOwnPorts(ports: readonly (number | undefined)[]): void {
     for (const port of ports) if (port) this.#ownPorts.add(port);
   }
 

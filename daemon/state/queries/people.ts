@@ -146,7 +146,7 @@ function countUsers(state: StateReader, { within }: Query<"user-count">): number
 function closedUsers(state: StateReader, { login, owed = false }: Query<"closed-users">): User[] {
   return (
     state.people
-      .left(login)
+      .closedWithLogin(login)
       .flatMap((person) => (owed && !person.owed ? [] : (state.get(keys.user(person.id)) ?? [])))
       // The index knows logins without their accents, and "rené" is not "rene".
       .filter((user) => loginOf(user.login) === loginOf(login))
@@ -155,7 +155,7 @@ function closedUsers(state: StateReader, { login, owed = false }: Query<"closed-
 
 function endedUsers(state: StateReader): User[] {
   return state.people
-    .ending()
+    .expiringUsers()
     .flatMap((id) => state.get(keys.user(id)) ?? [])
     .filter((user) => !user.closed && !isPresent(user, state.at));
 }

@@ -61,7 +61,7 @@ export const cardDispenser = defineDriver({
       report.ready({
         cents: Math.round(price * 100),
         ...(reader === undefined ? {} : { reader }),
-        given: async () => (await module.counts(given + 1))[given] ?? 0,
+        countDispensed: async () => (await module.counts(given + 1))[given] ?? 0,
         give: async () => {
           await module.set(give, true);
           await new Promise<void>((resolve) => void timers.after(pulseMs, resolve));

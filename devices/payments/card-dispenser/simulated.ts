@@ -18,7 +18,7 @@ export const simulatedDispenser = defineDriver({
     let given = 0;
     report.ready({
       cents: Math.round(price * 100),
-      given: async () => given,
+      countDispensed: async () => given,
       give: async () => {
         if (given === cards) return undefined;
         const card = (first + given++).toString(16).toUpperCase();

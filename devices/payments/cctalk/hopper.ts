@@ -79,7 +79,7 @@ export class CoinHopper implements Hopper {
     if (this.#dialogues === 0) await this.#enqueue(() => this.#updateTrouble()).catch(() => undefined);
   }
 
-  given(): Promise<number> {
+  countDispensed(): Promise<number> {
     return this.#enqueue(() => this.#countWhenStopped());
   }
 

@@ -42,10 +42,10 @@ abstract class MoneyDevice {
     if (header === 230) return [this.mask & 0xff, this.mask >> 8];
     if (header === 231) this.mask = (data[0] ?? 0) | ((data[1] ?? 0) << 8);
     if (header === 225) return threeBytes(this.accepted);
-    return header === 228 || header === 231 ? [] : this.own(header, data);
+    return header === 228 || header === 231 ? [] : this.answerOwnCommand(header, data);
   }
 
-  protected abstract own(header: number, data: Uint8Array): readonly number[] | undefined;
+  protected abstract answerOwnCommand(header: number, data: Uint8Array): readonly number[] | undefined;
 
   protected takes(place: number, now: number): boolean {
     return this.admits && now - this.#askedAt <= watchedMs && (this.mask & (1 << (place - 1))) !== 0;
@@ -74,7 +74,7 @@ class Acceptor extends MoneyDevice {
     return isTaken;
   }
 
-  protected own(header: number, [place = 0]: Uint8Array): readonly number[] | undefined {
+  protected answerOwnCommand(header: number, [place = 0]: Uint8Array): readonly number[] | undefined {
     if (header === 229) return this.told();
     if (header !== 184) return undefined;
     const cents = coins[place - 1];
@@ -93,7 +93,7 @@ class Validator extends MoneyDevice {
     return isTaken;
   }
 
-  protected own(header: number, data: Uint8Array): readonly number[] | undefined {
+  protected answerOwnCommand(header: number, data: Uint8Array): readonly number[] | undefined {
     if (header === 159) return this.told();
     if (header === 156) return [100, 0, 2];
     if (header === 153) return [];

@@ -16,14 +16,14 @@ export async function growing({ boxes, people: known }: Site): Promise<Figure[]>
     await boxes
       .at(0)
       .client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: placed(boxes, i).name } });
-    await boxes.sees(
+    await boxes.waitForView(
       0,
       ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1,
       `${i + 1} boxes vote`,
     );
   }
   for (const i of boxes.all.keys())
-    await boxes.sees(
+    await boxes.waitForView(
       i,
       ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"),
       "all are there",
@@ -47,7 +47,7 @@ async function joins(boxes: Boxes, i: number, known: number): Promise<number> {
   const start = systemClock.monotonic();
   const { token } = await boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} });
   await boxes.at(i).client.call("POST /api/v1/cluster/membership", { body: { token } });
-  await boxes.sees(i, ({ role, linked }) => role === "observer" && linked, "it is an observer");
+  await boxes.waitForView(i, ({ role, linked }) => role === "observer" && linked, "it is an observer");
   await grownTo(boxes, i, known);
   return systemClock.monotonic() - start;
 }

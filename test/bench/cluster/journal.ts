@@ -14,7 +14,7 @@ export async function drained({ boxes }: Site): Promise<Figure[]> {
   const { client } = boxes.at(alone);
   await others(boxes, "SIGSTOP");
   try {
-    await boxes.sees(alone, ({ linked }) => !linked, "nobody answers");
+    await boxes.waitForView(alone, ({ linked }) => !linked, "nobody answers");
     const payments = Array.from({ length: journal }, (_, n) => `paid-in-alone-${n}`);
     await each(payments, 16, (once) =>
       client.call("POST /api/v1/users/{login}/top-ups", {
@@ -29,7 +29,7 @@ export async function drained({ boxes }: Site): Promise<Figure[]> {
   const start = systemClock.monotonic();
   const undrained = (await own(boxes))?.undrained ?? 0;
   if (undrained < journal) throw new Error(`${undrained} entries wait in the journal, not ${journal}`);
-  await boxes.sees(
+  await boxes.waitForView(
     alone,
     ({ linked, boxes: all }) => linked && all.find(({ here }) => here)?.undrained === 0,
     "all is booked",

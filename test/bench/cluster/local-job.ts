@@ -19,7 +19,7 @@ const watches = 2;
 export async function localJob(): Promise<Figure[]> {
   const links = proxyLinks();
   await using site = await Site.start({ boxes: 3, links });
-  await site.gather(1);
+  await site.formCluster(1);
   await furnish(site);
   const heard = (): number => links.crossed(watches, decides) + links.crossed(watches, prints);
   await print(site, "The first, after which all is warm");
@@ -44,11 +44,11 @@ export async function localJob(): Promise<Figure[]> {
 }
 
 async function furnish(site: Site): Promise<void> {
-  await site.surely(decides, "PUT", "prices/default", { mono: 500, color: 2_000 });
-  await site.surely(decides, "PUT", "printers/hall", { uri: site.printer.uri });
-  await site.surely(decides, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
-  await site.surely(decides, "POST", "users", { login, name: "Amélie", limited: true });
-  await site.surely(
+  await site.sendWithRetries(decides, "PUT", "prices/default", { mono: 500, color: 2_000 });
+  await site.sendWithRetries(decides, "PUT", "printers/hall", { uri: site.printer.uri });
+  await site.sendWithRetries(decides, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
+  await site.sendWithRetries(decides, "POST", "users", { login, name: "Amélie", limited: true });
+  await site.sendWithRetries(
     decides,
     "POST",
     `users/${login}/top-ups`,
@@ -70,13 +70,13 @@ async function print(site: Site, title: string): Promise<void> {
   );
   await printJob(site.at(prints).ipp, pdfBytes({ objects }), login, title);
   const found = async (): Promise<WaitingJob | undefined> =>
-    ((await site.surely(prints, "GET", "jobs"))["jobs"] as readonly WaitingJob[]).find(
+    ((await site.sendWithRetries(prints, "GET", "jobs"))["jobs"] as readonly WaitingJob[]).find(
       (job) => job.title === title,
     );
   const job = await until(async () => {
     const waiting = await found();
     return waiting?.price !== undefined && waiting;
   }, "its price");
-  await site.surely(prints, "POST", `jobs/${job.id}/release`, { printer: "hall" }, `release-${job.id}`);
+  await site.sendWithRetries(prints, "POST", `jobs/${job.id}/release`, { printer: "hall" }, `release-${job.id}`);
   await until(async () => (await found()) === undefined, "its end");
 }

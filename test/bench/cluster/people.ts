@@ -29,7 +29,7 @@ export async function answering({ boxes, people: known }: Site): Promise<Figure[
   const search = await searched(boxes);
   await boxes.at(2).stop();
   const start = systemClock.monotonic();
-  await boxes.again(2);
+  await boxes.restart(2);
   const seconds = (systemClock.monotonic() - start) / 1_000;
   return [
     atMost(

@@ -41,7 +41,7 @@ export async function openSite(known: number): Promise<Site> {
   } finally {
     await store.close();
   }
-  await boxes.again(0);
+  await boxes.restart(0);
   return {
     boxes,
     printer,
@@ -66,7 +66,7 @@ export const placed = ({ all }: Boxes, i: number): BoxPlan => all[i] as BoxPlan;
 
 /** The box beside which commands are decided now. */
 export async function deciding(boxes: Boxes): Promise<{ readonly id: string; readonly i: number }> {
-  const found = await boxes.sees(
+  const found = await boxes.waitForView(
     0,
     ({ boxes: all }) => all.some(({ executor }) => executor),
     "somebody decides",
@@ -111,8 +111,8 @@ export async function ledgerOf(boxes: Boxes, i: number): Promise<StateStore> {
 /** Stopped and started, as by an upgrade, and one of the others again. */
 export async function startedAnew(boxes: Boxes, i: number): Promise<void> {
   await boxes.at(i).stop();
-  await boxes.again(i);
-  await boxes.sees(i, ({ linked }) => linked, "it is one of them again");
+  await boxes.restart(i);
+  await boxes.waitForView(i, ({ linked }) => linked, "it is one of them again");
 }
 
 export const quiet = (): Promise<void> => systemClock.sleep(quietMs);

@@ -44,11 +44,11 @@ describe("appending", () => {
     const file = fresh();
     const { rows } = new Ledger().fill(40);
     let books = openBooks(file);
-    assert.equal(books.file.kept(), undefined);
+    assert.equal(books.file.readCopyPosition(), undefined);
     books.file.append(rows.slice(0, 15), kept(7));
     books.close();
     books = openBooks(file);
-    assert.deepEqual(books.file.kept(), kept(7));
+    assert.deepEqual(books.file.readCopyPosition(), kept(7));
     books.file.append(rows.slice(15), kept(9));
     const lines = [...books.dump()].map((line) => JSON.parse(line) as Row & { seq: number; hash: string });
     assert.deepEqual(
@@ -82,7 +82,7 @@ describe("appending", () => {
       () => books.file.append([next, { ...(first as Row), at: 1 }], kept(99)),
       (error: unknown) => isFault(error, "data-damaged") && /topup-0\/0/.test(error.message),
     );
-    assert.deepEqual([books.rows, books.file.kept()], [rows.length, kept(1)]);
+    assert.deepEqual([books.rows, books.file.readCopyPosition()], [rows.length, kept(1)]);
     books.file.append([next], kept(2));
     assert.deepEqual(books.verify(), { ok: true, rows: rows.length + 1 });
     books.close();
@@ -132,10 +132,10 @@ describe("asking", () => {
   before(() => {
     ledger.topUp("ann", 50_000, "c-first");
     ledger.topUp("bob", 20_000);
-    ledger.printed("ann", 1_500);
+    ledger.addPrintedJob("ann", 1_500);
     ledger.audit("set-price");
     ledger.adjust("ann", -300);
-    ledger.printed("bob", 500, "lost", "no-count");
+    ledger.addPrintedJob("bob", 500, "lost", "no-count");
     books = booksOf(ledger.rows, [2]);
   });
   after(() => books.close());
@@ -179,9 +179,9 @@ describe("asking", () => {
 
   test("jobs are found by a part of the title, whatever signs stand in it, and by whether something came out", () => {
     const some = new Ledger();
-    some.printed("ann", 500, "100 % laine");
-    some.printed("ann", 500, "a_b");
-    some.printed("ann", 500, "aXb", undefined, { impressions: 0 });
+    some.addPrintedJob("ann", 500, "100 % laine");
+    some.addPrintedJob("ann", 500, "a_b");
+    some.addPrintedJob("ann", 500, "aXb", undefined, { impressions: 0 });
     const kept = booksOf(some.rows);
     const titles = (asked: object) =>
       endedJobs(kept.file, { ...asked, limit: 9 }).jobs.map(({ title }) => title);
@@ -198,8 +198,8 @@ describe("asking", () => {
 
   test("among everybody's jobs one is found by whose it is, its number and its activity code; among one's own not by one's own name", () => {
     const some = new Ledger();
-    some.printed("ann", 500, "Essay", undefined, { activity: "P-2026" });
-    some.printed("bob", 500, "Letter to Ann");
+    some.addPrintedJob("ann", 500, "Essay", undefined, { activity: "P-2026" });
+    some.addPrintedJob("bob", 500, "Letter to Ann");
     const kept = booksOf(some.rows);
     const titles = (search: string, whose = {}) =>
       endedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
@@ -215,7 +215,7 @@ describe("asking", () => {
   test("a title is found however its accents and capitals are typed, and signs that a pattern would mean are themselves", () => {
     const some = new Ledger();
     for (const title of ["RÉSUMÉ de Noël", "resume_2", "100 % coton", "ÇA IRA"])
-      some.printed("ann", 500, title);
+      some.addPrintedJob("ann", 500, title);
     const kept = booksOf(some.rows);
     const titles = (search: string) =>
       endedJobs(kept.file, { search, limit: 9 }).jobs.map(({ title }) => title);
@@ -230,8 +230,8 @@ describe("asking", () => {
 
   test("what was given back counts as charged no more, on the day it was given back", () => {
     const some = new Ledger();
-    some.printed("ann", 500);
-    some.printed("bob", 300);
+    some.addPrintedJob("ann", 500);
+    some.addPrintedJob("bob", 300);
     const { at } = some.refund("ann", 200);
     const kept = booksOf(some.rows);
     const charged = (from: number, to: number): number => takings(kept.file, from, to).charged;
@@ -246,20 +246,20 @@ describe("asking", () => {
   test("what came out of a printer is told for each job, with the pages that were not charged", () => {
     const some = new Ledger();
     const hall = { printer: "hall" as PrinterName, impressionsColor: 1 };
-    some.printed("ann", 500, "both sides, the last one blank", undefined, {
+    some.addPrintedJob("ann", 500, "both sides, the last one blank", undefined, {
       ...hall,
       impressions: 3,
       sheets: 2,
     });
-    some.printed("ann", 500, "one side", undefined, { ...hall, impressions: 5, sheets: 5 });
-    some.printed("ann", 500, "charged two of four", "more-than-sent", {
+    some.addPrintedJob("ann", 500, "one side", undefined, { ...hall, impressions: 5, sheets: 5 });
+    some.addPrintedJob("ann", 500, "charged two of four", "more-than-sent", {
       ...hall,
       impressions: 2,
       sheets: 2,
       evidence: { source: "ipp", final: "completed", sent: true, impressions: 4 },
     });
-    some.printed("ann", 500, "elsewhere", undefined, { printer: "attic" as PrinterName });
-    some.printed("ann", 0, "nothing", undefined, { impressions: 0, sheets: 0 });
+    some.addPrintedJob("ann", 500, "elsewhere", undefined, { printer: "attic" as PrinterName });
+    some.addPrintedJob("ann", 0, "nothing", undefined, { impressions: 0, sheets: 0 });
     const kept = booksOf(some.rows);
     const { at = 0 } = some.rows.at(-1) ?? {};
     assert.deepEqual(

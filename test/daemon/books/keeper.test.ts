@@ -60,7 +60,7 @@ function agree(place: BooksFixture, rows: number): void {
   assert.equal(place.books.statement(userAccount(ann), { limit: 100_000 }).length, rows);
   assert.equal(
     place.books.balances().find(({ account }) => account === userAccount(ann))?.balance ?? 0,
-    place.accounting.ask({ name: "user-credit", user: ann })?.balance,
+    place.accounting.query({ name: "user-credit", user: ann })?.balance,
   );
 }
 
@@ -80,7 +80,7 @@ describe("the keeper", () => {
     await keeper.settled();
     agree(place, 4);
     assert.deepEqual(
-      place.books.file.kept(),
+      place.books.file.readCopyPosition(),
       { incarnation, revision: place.accounting.revision - 1 },
       "the trim came after",
     );

@@ -46,10 +46,10 @@ export async function openPlace(directory: string, passedMs: () => number = () =
     propose: (command) => executor.decided(command),
   });
   const must = async (command: Command): Promise<void> => {
-    const outcome = await accounting.propose(command);
+    const outcome = await accounting.execute(command);
     if (isRefusal(outcome)) throw new Error(`${command.name} was refused: ${outcome.refused}`);
   };
-  if (accounting.ask({ name: "user", id: ann }) === undefined) {
+  if (accounting.query({ name: "user", id: ann }) === undefined) {
     await must({ name: "init-box", by, box, boxName: "box", incarnation, currency: "EUR" });
     // The name holds what some take for the end of a line.
     await must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann\u2028", limited: true });

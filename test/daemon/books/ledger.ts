@@ -29,7 +29,7 @@ export class Ledger {
   }
 
   /** A job that came out: its line of the log and its charge. */
-  printed(
+  addPrintedJob(
     user: string,
     amount: number,
     title = 'ä "title"',
@@ -99,7 +99,7 @@ export class Ledger {
           this.adjust(user, -100);
           break;
         default:
-          this.printed(user, 1_500);
+          this.addPrintedJob(user, 1_500);
       }
     }
     return this;

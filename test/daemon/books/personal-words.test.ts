@@ -164,9 +164,9 @@ test("facts of jobs stand in columns for reports; nothing is known of jobs witho
     twoSided: 1,
   } as const;
   ledger.topUp("ann", 50_000);
-  ledger.printed("ann", 100, "old");
+  ledger.addPrintedJob("ann", 100, "old");
   for (let i = 0; i < 3; i++)
-    ledger.printed("ann", 100, "new", undefined, { report, impressionsColor: 1, sheets: 2 });
+    ledger.addPrintedJob("ann", 100, "new", undefined, { report, impressionsColor: 1, sheets: 2 });
   const books = booksOf(ledger.rows);
   const sums = books.file.database
     .prepare(

@@ -32,14 +32,14 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
   const some = new Ledger();
   const hall = "hall" as PrinterName;
   const attic = "attic" as PrinterName;
-  const [essay] = some.printed("ann", 500, "Essay", undefined, { printer: hall });
-  const [letter] = some.printed("ann", 500, "Letter", undefined, { printer: attic });
-  const [expired] = some.printed("ann", 1, "", undefined, {
+  const [essay] = some.addPrintedJob("ann", 500, "Essay", undefined, { printer: hall });
+  const [letter] = some.addPrintedJob("ann", 500, "Letter", undefined, { printer: attic });
+  const [expired] = some.addPrintedJob("ann", 1, "", undefined, {
     ended: "canceled",
     impressions: 0,
     reason: "retention",
   });
-  const [deleted] = some.printed("ann", 1, "", undefined, {
+  const [deleted] = some.addPrintedJob("ann", 1, "", undefined, {
     ended: "canceled",
     impressions: 0,
     reason: "twice",
@@ -47,7 +47,7 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
   some.topUp("ann", 100);
   keep(some);
   const found = async (asked: Partial<TimelineQuery>): Promise<string[]> =>
-    (await reading.ask("timeline", { user: "ann" as UserId, limit: 9, ...asked })).map(({ row }) => row.id);
+    (await reading.query("timeline", { user: "ann" as UserId, limit: 9, ...asked })).map(({ row }) => row.id);
   assert.deepEqual(await found({ state: "expired" }), [expired.id]);
   assert.deepEqual(await found({ state: "deleted" }), [deleted.id]);
   assert.deepEqual(await found({ printer: hall }), [essay.id]);
@@ -57,16 +57,16 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
 test("what was just written is read, and each question has its own answer", async (t) => {
   const { reading, keep } = opened(t);
   const some = new Ledger();
-  some.printed("ann", 500, "Essay");
+  some.addPrintedJob("ann", 500, "Essay");
   keep(some);
-  assert.equal((await reading.ask("endedJobs", { limit: 5 })).total, 1);
-  some.printed("bob", 300, "Letter");
+  assert.equal((await reading.query("endedJobs", { limit: 5 })).total, 1);
+  some.addPrintedJob("bob", 300, "Letter");
   keep(some);
   const [all, searched, anns, taken] = await Promise.all([
-    reading.ask("endedJobs", { limit: 1 }),
-    reading.ask("endedJobs", { search: "essay", limit: 5 }),
-    reading.ask("use", "ann" as UserId, 0),
-    reading.ask("takings", 0, Number.MAX_SAFE_INTEGER),
+    reading.query("endedJobs", { limit: 1 }),
+    reading.query("endedJobs", { search: "essay", limit: 5 }),
+    reading.query("use", "ann" as UserId, 0),
+    reading.query("takings", 0, Number.MAX_SAFE_INTEGER),
   ]);
   assert.deepEqual([all.total, all.jobs.map(({ title }) => title)], [2, ["Letter"]]);
   assert.deepEqual(
@@ -78,11 +78,11 @@ test("what was just written is read, and each question has its own answer", asyn
 test("use is told by what the machine was used for: eight copies, ninety-two prints", async (t) => {
   const { reading, keep } = opened(t);
   const some = new Ledger();
-  some.printed("ann", 500, "print", undefined, { impressions: 92, impressionsColor: 2, sheets: 46 });
-  some.printed("ann", 500, "", undefined, { impressions: 8, sheets: 8, service: "copy" });
-  some.printed("bob", 500);
+  some.addPrintedJob("ann", 500, "print", undefined, { impressions: 92, impressionsColor: 2, sheets: 46 });
+  some.addPrintedJob("ann", 500, "", undefined, { impressions: 8, sheets: 8, service: "copy" });
+  some.addPrintedJob("bob", 500);
   keep(some);
-  const used = await reading.ask("use", "ann" as UserId, 0);
+  const used = await reading.query("use", "ann" as UserId, 0);
   assert.deepEqual(used, {
     jobs: 2,
     mono: 98,
@@ -91,44 +91,44 @@ test("use is told by what the machine was used for: eight copies, ninety-two pri
     sheets: 54,
     charged: 1000,
   });
-  assert.equal((await reading.ask("use", "ann" as UserId, some.rows.at(-1)?.at ?? 0)).jobs, 0);
+  assert.equal((await reading.query("use", "ann" as UserId, some.rows.at(-1)?.at ?? 0)).jobs, 0);
 });
 
 test("a job to be looked at is one no more once money was given back for it, or its charge was found right", async (t) => {
   const { reading, keep } = opened(t);
   const some = new Ledger();
-  const [{ reservation = "" as never }] = some.printed("ann", 500, "white pages", "no-count");
-  some.printed("bob", 500, "lost", "no-count");
-  const [{ job }] = some.printed("bob", 500, "as it should be", "no-count");
+  const [{ reservation = "" as never }] = some.addPrintedJob("ann", 500, "white pages", "no-count");
+  some.addPrintedJob("bob", 500, "lost", "no-count");
+  const [{ job }] = some.addPrintedJob("bob", 500, "as it should be", "no-count");
   some.refund("ann", 200, refundOf(reservation));
   some.audit("charge approved", approvalOf(job));
   keep(some);
-  const { jobs, total } = await reading.ask("endedJobs", { review: true, limit: 9 });
+  const { jobs, total } = await reading.query("endedJobs", { review: true, limit: 9 });
   assert.deepEqual([jobs.map(({ title }) => title), total], [["lost"], 1]);
 });
 
 test("a thread that nobody asks any more ends, and the next question has another", async (t) => {
   const { clock, reading, keep } = opened(t);
   keep(new Ledger().fill(10));
-  const { total } = await reading.ask("endedJobs", { limit: 1 });
+  const { total } = await reading.query("endedJobs", { limit: 1 });
   assert.equal(reading.awake, true);
   clock.advance(10 * 60_000);
   while (reading.awake) await new Promise(setImmediate);
-  assert.equal((await reading.ask("endedJobs", { limit: 1 })).total, total);
+  assert.equal((await reading.query("endedJobs", { limit: 1 })).total, total);
 });
 
 test("a question asked just as the thread goes to rest is answered", async (t) => {
   const { clock, reading, keep } = opened(t);
   keep(new Ledger().fill(10));
-  const { total } = await reading.ask("endedJobs", { limit: 1 });
+  const { total } = await reading.query("endedJobs", { limit: 1 });
   clock.advance(10 * 60_000);
-  assert.equal((await reading.ask("endedJobs", { limit: 1 })).total, total);
+  assert.equal((await reading.query("endedJobs", { limit: 1 })).total, total);
 });
 
 test("a question that the end of the box cuts short says so", async (t) => {
   const { reading, keep } = opened(t);
   keep(new Ledger().fill(10));
-  const cut = assert.rejects(reading.ask("endedJobs", { limit: 1 }), (error) => isFault(error, "overloaded"));
+  const cut = assert.rejects(reading.query("endedJobs", { limit: 1 }), (error) => isFault(error, "overloaded"));
   await reading.close();
   await cut;
 });

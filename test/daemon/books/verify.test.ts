@@ -120,8 +120,8 @@ describe("verifying names the first break", () => {
   test("a reservation that is settled twice, a release that ends twice", () => {
     const ledger = new Ledger();
     ledger.topUp("ann", 50_000);
-    const [line, charge] = ledger.printed("ann", 100);
-    const [line2, charge2] = ledger.printed("ann", 100);
+    const [line, charge] = ledger.addPrintedJob("ann", 100);
+    const [line2, charge2] = ledger.addPrintedJob("ann", 100);
     const verdictOf = (rows: Row[]) => {
       const books = booksOf(rows);
       const verdict = books.verify();
@@ -183,7 +183,7 @@ describe("verifying names the first break", () => {
     const ledger = new Ledger();
     ledger.topUp("ann", 1_000_000_000);
     const rows = isSweep ? 40_000 : 22_000;
-    while (ledger.rows.length < rows) ledger.printed("ann", 1);
+    while (ledger.rows.length < rows) ledger.addPrintedJob("ann", 1);
     const books = booksOf(ledger.rows.splice(0));
     const heap: number[] = [];
     const first = 5_000;

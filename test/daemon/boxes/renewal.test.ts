@@ -56,8 +56,8 @@ async function stage(t: TestContext, own: BoxId, role: "voter" | "observer") {
   }
   const accounting = {
     ask: (query: Parameters<typeof answer>[0]) => answer(query, world as never),
-    propose: async (command: Command) => world.propose(command),
-  } as unknown as Pick<Accounting, "ask" | "propose">;
+    propose: async (command: Command) => world.execute(command),
+  } as unknown as Pick<Accounting, "query" | "execute">;
   const parts: RenewalParts = {
     data,
     box: own,

@@ -155,7 +155,7 @@ function booksAt(
   const books = openBooks(join(data, name));
   try {
     assert.ok(books.verify().ok);
-    return { rows: books.rows, life: books.file.kept()?.incarnation };
+    return { rows: books.rows, life: books.file.readCopyPosition()?.incarnation };
   } finally {
     books.close();
   }

@@ -19,12 +19,12 @@ function stage() {
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
   const accounting = {
     ask: (query: Parameters<typeof answer>[0]) => answer(query, world as never),
-    propose: async (command: Command) => world.propose(command),
-  } as unknown as Pick<Accounting, "ask" | "propose">;
+    propose: async (command: Command) => world.execute(command),
+  } as unknown as Pick<Accounting, "query" | "execute">;
   const clock = new ManualClock();
   const start = () => joinTokens({ box, accounting, clock, log: { warn: () => undefined } });
   const joins = (): BoxRecord =>
-    world.propose({
+    world.execute({
       name: "join-box",
       by,
       hash: "h",
@@ -42,9 +42,9 @@ function stage() {
 test("the box that made it counts its time, while its clock is set back", async () => {
   const { world, clock, start, joins } = stage();
   const tokens = start();
-  tokens.made("h", by);
+  tokens.scheduleExpiry("h", by);
   world.must({ name: "add-join-token", by, hash: "h" });
-  await tokens.endFormer();
+  await tokens.endStaleTokens();
   assert.ok(world.get("/q/join/h"), "one of this life stays");
   clock.advance(joinTokenMs);
   assert.deepEqual(joins(), { refused: "join-token-unknown" });
@@ -52,12 +52,12 @@ test("the box that made it counts its time, while its clock is set back", async 
 
 test("after a start it ends what it made before, and nothing that another box made", async () => {
   const { world, start, joins } = stage();
-  start().made("h", by);
+  start().scheduleExpiry("h", by);
   world.must({ name: "add-join-token", by, hash: "h" });
   world.from = "box-9" as BoxId;
   world.must({ name: "add-join-token", by, hash: "other" });
   world.from = box;
-  await start().endFormer();
+  await start().endStaleTokens();
   assert.deepEqual(joins(), { refused: "join-token-unknown" });
   assert.ok(world.get("/q/join/other"));
 });
@@ -67,10 +67,10 @@ test("a token of a box from a list outlives a start, and ends after thirty days"
   world.now = clock.now();
   world.must({ name: "add-join-token", by, hash: "h", invited: { name: "library", place: "Rue du Port" } });
   clock.advance(invitationMs - 1);
-  await start().endFormer();
+  await start().endStaleTokens();
   assert.ok(world.get("/q/join/h"));
   clock.advance(1);
-  await start().endFormer();
+  await start().endStaleTokens();
   assert.deepEqual(joins(), { refused: "join-token-unknown" });
 });
 

@@ -21,8 +21,8 @@ function stage() {
     box,
     accounting: {
       ask: (query: Query) => answer(query, world as never),
-      propose: async (command: Command) => world.propose(command),
-    } as unknown as Pick<Accounting, "ask" | "propose">,
+      propose: async (command: Command) => world.execute(command),
+    } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => at.decides,
     clock: { monotonic: () => at.now },
     log: { info: () => undefined },

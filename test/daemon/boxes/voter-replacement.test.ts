@@ -61,8 +61,8 @@ function site(seen: Record<string, NeighbourStatus> = {}) {
     box: hall,
     accounting: {
       ask: (query: Parameters<typeof answer>[0]) => answer(query, world as never),
-      propose: async (command: Command) => world.propose(command),
-    } as unknown as Pick<Accounting, "ask" | "propose">,
+      propose: async (command: Command) => world.execute(command),
+    } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => it.decides,
     seen: (box) => now[box],
     silence: async (box) => void done.push(`${box} is silenced`),

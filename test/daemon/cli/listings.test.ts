@@ -32,9 +32,9 @@ const at = async (...args: string[]): Promise<string> => {
 
 async function printed(title: string, evidence: Partial<Evidence>, more: Partial<Job> = {}): Promise<Job> {
   const { accounting } = it.box.deps;
-  const job = it.box.hold(title, accounting.ask({ name: "user-by-login", login: "ann" })?.id, more);
+  const job = it.box.hold(title, accounting.query({ name: "user-by-login", login: "ann" })?.id, more);
   const by = { kind: "operator", name: "test" } as const;
-  const reserved = await accounting.propose({
+  const reserved = await accounting.execute({
     name: "reserve",
     by,
     job: job.id,
@@ -42,7 +42,7 @@ async function printed(title: string, evidence: Partial<Evidence>, more: Partial
     settler: box,
   });
   const reservation = (reserved as { id: ReservationId }).id;
-  await accounting.propose({
+  await accounting.execute({
     name: "settle",
     by,
     reservation,
@@ -55,7 +55,7 @@ test("a job is released at the price of the printer that is named, not of the ch
   await at("price", "set", "dear", "--mono", "0.30", "--color", "0.60");
   await at("printer", "add", "gallery", "--uri", "folder:/srv/gallery", "--price", "dear");
   await at("queue", "add", "main", "--pull", "hall,gallery");
-  const job = it.box.hold("Poster", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
+  const job = it.box.hold("Poster", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
   assert.match(
     await at("job", "show", String(job.number)),
     /price\s+€0\.10/,
@@ -231,12 +231,12 @@ test("a document that cannot be printed says why where the list says that the ot
 test("each of several logins joins a group, also beside an option that is given twice", async () => {
   for (const login of ["bob", "eve"]) await at("user", "add", login);
   await at("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
-  assert.equal(it.box.deps.accounting.ask({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
+  assert.equal(it.box.deps.accounting.query({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
 test("an option for a list takes each value that is given, and any other option the last one", async () => {
   await at("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
-  const papers = it.box.deps.accounting.ask({ name: "print-room" })?.papers ?? [];
+  const papers = it.box.deps.accounting.query({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
     papers.map(({ name }) => name),
     ["Ivory", "Card", "Blue"],
@@ -249,7 +249,7 @@ test("an option for a list takes each value that is given, and any other option 
 
 test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
   it.box.printsAtOnce = false;
-  const job = it.box.hold("Late", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
+  const job = it.box.hold("Late", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
   const released = quoinHere([
     "job",
     "release",
@@ -261,7 +261,7 @@ test("a box that dies while it releases: the paper may be out, and the list will
     "--language",
     "fr",
   ]);
-  while (it.box.deps.accounting.ask({ name: "job", id: job.id })?.state === "pending-held")
+  while (it.box.deps.accounting.query({ name: "job", id: job.id })?.state === "pending-held")
     await systemClock.sleep(50);
   await it.api.stop();
   const { code, stderr } = await released;

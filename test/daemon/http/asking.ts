@@ -108,7 +108,7 @@ export async function browser(
   scope?: RoleScope,
 ): Promise<Endpoint> {
   const by = { kind: "operator", name: "test" } as const;
-  let user = box.deps.accounting.ask({ name: "user-by-login", login });
+  let user = box.deps.accounting.query({ name: "user-by-login", login });
   user ??= box.world.must({
     name: "add-user",
     by,

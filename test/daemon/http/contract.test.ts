@@ -192,7 +192,7 @@ test("a fault is told as one, a bug keeps its inside to the log", async () => {
 
 test("a job is released once under its key, and known by number and by id until after its end", async () => {
   await using it = await furnished();
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
   assert.deepEqual((await get(it, `jobs/${job.number}`)).json.price, 1000);
   assert.equal((await get(it, `jobs/${job.id}`)).json.login, "ann");
@@ -224,7 +224,7 @@ test("a job is released once under its key, and known by number and by id until 
     ["processing-stopped", "The printer has stopped: the paper is jammed."],
   );
   const reservation = one?.json.reservation;
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "settle",
     by: { kind: "box", name: "b" },
     reservation,
@@ -237,7 +237,7 @@ test("a job is released once under its key, and known by number and by id until 
 
 test("a release at a price the person did not see is refused with the price now", async () => {
   await using it = await furnished();
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
   const heard = await post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1 }, "release-1");
   assert.deepEqual([heard.status, heard.json.code, heard.json.with.total], [409, "price-changed", 1000]);
@@ -277,7 +277,7 @@ test("a printer that is silent is kept and told so; a queue's printer stays", as
 
 test("closing a person takes every job along, however many; one that prints is waited for", async () => {
   await using it = await furnished();
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const jobs = Array.from({ length: 300 }, () => it.box.hold("Thesis", ann?.id));
   const release = {
     name: "reserve",
@@ -285,7 +285,7 @@ test("closing a person takes every job along, however many; one that prints is w
     printer: "hall",
     settler: jobs[0]?.spoolBox,
   } as never;
-  const reserved = (await it.box.deps.accounting.propose({
+  const reserved = (await it.box.deps.accounting.execute({
     ...(release as object),
     job: jobs[0]?.id,
     ticket: jobs[0]?.ticket,
@@ -293,8 +293,8 @@ test("closing a person takes every job along, however many; one that prints is w
     id: ReservationId;
   };
   assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann")).json.code, "still-in-use");
-  assert.equal(it.box.deps.accounting.ask({ name: "jobs", user: ann?.id as UserId }).length, 300);
-  await it.box.deps.accounting.propose({
+  assert.equal(it.box.deps.accounting.query({ name: "jobs", user: ann?.id as UserId }).length, 300);
+  await it.box.deps.accounting.execute({
     name: "void",
     by: { kind: "box", name: "b" },
     job: jobs[0]?.id as JobId,
@@ -308,5 +308,5 @@ test("closing a person takes every job along, however many; one that prints is w
     closing?.name === "close-user" && closing.jobs.length <= 20,
     "one transaction takes 512 operations",
   );
-  assert.equal([...it.box.deps.accounting.ask({ name: "jobs", user: ann?.id as UserId })].length, 0);
+  assert.equal([...it.box.deps.accounting.query({ name: "jobs", user: ann?.id as UserId })].length, 0);
 });

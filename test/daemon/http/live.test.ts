@@ -69,10 +69,10 @@ test("a page that read its statement before the books had the row is told again 
   const { revision } = it.box.world;
   rowsOf(it, "ben");
   await ben.next();
-  it.box.booked(revision - 1);
+  it.box.notifyBooked(revision - 1);
   it.box.tell({ kind: "config", revision });
   await ben.next();
-  it.box.booked(revision);
+  it.box.notifyBooked(revision);
   await ben.next();
   assert.equal(ben.told.length, 4);
 });
@@ -124,7 +124,7 @@ test("a printer that stops is told to everybody; every answer names where the bo
   const door = await browser(it, "ben");
   const ben = await listen(t, door);
   const heard = ben.next();
-  it.box.printersMoved();
+  it.box.notifyPrintersChanged();
   assert.equal(await heard, it.box.world.revision);
   assert.equal(
     (await ask(door, "GET", "/api/v1/me")).headers["quoin-revision"],

@@ -33,15 +33,15 @@ test("wrong tokens are counted: the address that guesses waits, even with the ri
   let now = 1_000_000_000_000;
   const door = new TokenVerifier("right", clock);
   for (let i = 0; i < wrongTokens.most; i++)
-    assert.deepEqual(door.enter("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
-  assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { until: now + wrongTokens.withinMs });
+    assert.deepEqual(door.authenticate("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
+  assert.deepEqual(door.authenticate("Bearer right", "192.0.2.1"), { until: now + wrongTokens.withinMs });
   assert.deepEqual(
-    door.enter("Bearer right", "192.0.2.2"),
+    door.authenticate("Bearer right", "192.0.2.2"),
     { kind: "operator" },
     "others are not locked out",
   );
   now += wrongTokens.withinMs;
-  assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { kind: "operator" });
+  assert.deepEqual(door.authenticate("Bearer right", "192.0.2.1"), { kind: "operator" });
 });
 
 test("over HTTP the twenty-first wrong token is told to wait", async () => {

@@ -27,7 +27,7 @@ export const memoryOperators = (service: MemoryOperators): OperatorService => ({
     service.tell({ kind: "queues" });
     return changed;
   },
-  askPrinters: (queue) => void service.identified.push(queue.name),
+  refreshCapabilities: (queue) => void service.identified.push(queue.name),
   forget: ({ name }) => {
     for (const [number, { job, endedAt }] of service.jobs)
       if (job.queue === name && endedAt !== undefined) service.jobs.delete(number);

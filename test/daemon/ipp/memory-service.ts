@@ -106,7 +106,7 @@ export class MemoryService implements PrintService {
 
   level = ownLevel;
 
-  ask = <N extends QueryName>(query: Query<N>): Answer<N> =>
+  query = <N extends QueryName>(query: Query<N>): Answer<N> =>
     (query.name === "engines" ? [] : this.#answer(query as Query)) as Answer<N>;
 
   #answer(query: Query): unknown {
@@ -135,10 +135,10 @@ export class MemoryService implements PrintService {
     }
   }
 
-  propose = <N extends CommandName>(command: Command<N>): Promise<Outcome<N>> =>
+  execute = <N extends CommandName>(command: Command<N>): Promise<Outcome<N>> =>
     Promise.reject(new Error(`not here: ${command.name}`));
 
-  notTaken({ sender, title }: Pick<Job, "sender" | "title">, { refused }: Refusal): void {
+  notifyRefusal({ sender, title }: Pick<Job, "sender" | "title">, { refused }: Refusal): void {
     this.refusedTo.push({ named: sender.named, title, why: refused });
   }
 

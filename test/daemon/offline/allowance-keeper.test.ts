@@ -11,9 +11,9 @@ const grants = (cluster: Cluster): number =>
 test("somebody limited who is there has something set aside there, once", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster, "box-1", { wanted: () => money(12_000) });
-  await place.stands();
+  await place.showPresence();
   assert.equal(place.allowance?.granted, 12_000);
-  place.offline.presence(amelie);
+  place.offline.notePresence(amelie);
   await place.until(() => true);
   assert.equal(grants(cluster), 1, "what is enough is not asked for again");
 });
@@ -30,7 +30,7 @@ test("nothing is set aside for who is unlimited, nor where no other box could sp
       await place.cut();
       await place.pay("c-1", 500);
     }
-    place.offline.presence(amelie);
+    place.offline.notePresence(amelie);
     await place.until(() => true);
     assert.equal(grants(cluster), 0);
   }
@@ -39,10 +39,10 @@ test("nothing is set aside for who is unlimited, nor where no other box could sp
 test("what nobody came for goes back after half an hour, by the journal", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
-  await place.stands();
+  await place.showPresence();
   await place.until(() => true, 29 * 60_000);
   assert.equal(cluster.free, 40_000);
-  place.offline.presence(amelie); // came back
+  place.offline.notePresence(amelie); // came back
   await place.until(() => true, 29 * 60_000);
   assert.equal(cluster.free, 40_000);
   await place.until(() => cluster.free === 50_000, 60_000);
@@ -53,7 +53,7 @@ test("what nobody came for goes back after half an hour, by the journal", async 
 test("after a restart half an hour begins anew; who became unlimited needs nothing set aside", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
-  await place.stands();
+  await place.showPresence();
   await place.offline.close();
   await place.start();
   await cluster.must({ name: "change-user", by: operator, user: amelie, change: { limited: false } });
@@ -65,7 +65,7 @@ test("who goes to another box finds their money there: it is fetched from the on
   const cluster = await new Cluster().found(10_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
-  await north.stands();
+  await north.showPresence();
   assert.equal(cluster.free, 0);
   await south.accept("j1");
   const reserved = await south.reserve("j1");
@@ -74,7 +74,7 @@ test("who goes to another box finds their money there: it is fetched from the on
     [cluster.account.balance, north.allowance?.returned, north.spendable],
     [8_500, 10_000, 8_500],
   );
-  north.offline.presence(amelie);
+  north.offline.notePresence(amelie);
   await north.until(() => true);
   assert.equal(grants(cluster), 1, "and is not pulled back at once");
   well(cluster);
@@ -85,7 +85,7 @@ test("a box that is cut off gives nothing back, and nothing is spent twice", asy
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   await north.accept("j0", 20);
-  await north.stands();
+  await north.showPresence();
   await north.cut();
   await south.accept("j1");
   const released = south.release("j1");
@@ -105,7 +105,7 @@ test("recalled while it prints, a box gives back what is left when the print is 
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 20);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   const reserved = await place.reserve("j1");
   await place.heal();
@@ -121,7 +121,7 @@ test("recalled while it prints, a box gives back what is left when the print is 
 test("what an epoch that is over left is freed by the box itself", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
-  await place.stands();
+  await place.showPresence();
   await cluster.must({
     name: "declare-dead",
     by: operator,
@@ -133,7 +133,7 @@ test("what an epoch that is over left is freed by the box itself", async (t) => 
   });
   assert.equal(place.spendable, 40_000, "none of it is its own any more");
   await place.until(() => cluster.free === 50_000, 60_000);
-  await place.stands();
+  await place.showPresence();
   assert.deepEqual([place.allowance?.epoch, place.spendable], [2, 50_000]);
   well(cluster);
 });

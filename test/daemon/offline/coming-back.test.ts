@@ -18,7 +18,7 @@ test("a cluster restored from its backup is told again what it lacks", async (t)
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.settle(await place.reserve("j1"), 2);
   await place.heal();
@@ -115,7 +115,7 @@ test("what a backup holds is forgotten; one that is older is known by that, and 
   const begins = join(place.directory, "000000000001.journal");
   const { box } = place;
   await cluster.must({ name: "record-backup", by: operator, boxes: [{ box, held: 3_500, safe: 0 }] });
-  await place.stands();
+  await place.showPresence();
   assert.ok(existsSync(begins), "the backup before the last can be restored, too");
   await cluster.must({ name: "record-backup", by: operator, boxes: [{ box, held: 3_500, safe: 3_500 }] });
   await place.until(() => !existsSync(begins), 300);
@@ -128,7 +128,7 @@ async function copied(t: TestContext): Promise<{ cluster: Cluster; place: Offlin
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.pay("c-1", 1_000);
   await place.heal();
@@ -178,7 +178,7 @@ test("whoever looks after it says that it goes on: in a new epoch, with nothing 
   assert.equal(await place.offline.renew(operator, "its disk was restored"), undefined);
   await place.until(() => place.offline.status.works === "everything", 300);
   assert.deepEqual([cluster.free, cluster.account.allowances], [52_000, 0]);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.settle(await place.reserve("j1"), 3);
   await place.heal();
@@ -193,7 +193,7 @@ test("declared dead while it was cut off: what it printed is in suspense, what w
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.pay("c-1", 2_000);
   await place.settle(await place.reserve("j1"), 3);
@@ -212,7 +212,7 @@ test("declared dead while it was cut off: what it printed is in suspense, what w
   const late = cluster.rows.filter((row) => isMoneyRow(row) && row.suspense !== undefined);
   assert.equal(late.length, 1);
   well(cluster);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.settle(await place.reserve("j2"), 1);
   await place.heal();
@@ -224,7 +224,7 @@ test("a message that comes late or twice after all that changes nothing", async 
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
-  await place.stands();
+  await place.showPresence();
   place.link = "mute";
   place.copy.holds = true;
   await place.settle(await place.reserve("j1"), 3);

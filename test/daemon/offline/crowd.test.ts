@@ -43,7 +43,7 @@ async function printAll(place: OfflineBox, user: UserId, round: string): Promise
   for (let n = 0; n < documents; n++) {
     const id = `${round}-${user}-${n}`;
     await place.accept(id, 1, user);
-    place.offline.presence(user);
+    place.offline.notePresence(user);
     const held = await place.ask({
       name: "reserve",
       by,
@@ -106,7 +106,7 @@ test("with one of three boxes cut off they print no more than a hundred pages, a
   const cluster = await school();
   const places = await boxes(t, cluster, "north", "south", "west");
   const [, south] = places as [OfflineBox, OfflineBox, OfflineBox];
-  for (const user of people.slice(0, 3)) south.offline.presence(user);
+  for (const user of people.slice(0, 3)) south.offline.notePresence(user);
   await south.until(() => counted(cluster) === 0 && south.offline.status.works === "everything");
   await south.cut();
   const apart = await crowd(places, "a");

@@ -62,7 +62,7 @@ test("a release that nobody answered is made here, and should the other come to 
     const cluster = await new Cluster().found();
     const place = await OfflineBox.open(t, cluster);
     await place.accept("j1");
-    await place.stands();
+    await place.showPresence();
     place.link = link;
     place.copy.holds = true;
     const reserved = await place.reserve("j1");
@@ -119,7 +119,7 @@ test("linked, what is set aside for this very box is given back first where noth
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 12);
-  await place.stands();
+  await place.showPresence();
   assert.equal(cluster.free, 0);
   const reserved = await place.reserve("j1");
   assert.deepEqual(reserved.holds, [{ account: creditAccount, amount: 6_000 }]);

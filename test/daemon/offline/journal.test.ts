@@ -135,11 +135,11 @@ test("whole files are forgotten once a backup holds them; what they come to, and
   const { last, sum } = journal;
   const [, second] = parts(directory);
   const secondFirst = Number(second?.slice(0, 12));
-  await journal.safe(secondFirst - 2);
+  await journal.discardUpTo(secondFirst - 2);
   assert.equal(parts(directory).length, 4, "one of its entries is in no backup");
-  await journal.safe(secondFirst - 1);
+  await journal.discardUpTo(secondFirst - 1);
   assert.equal(parts(directory).length, 3);
-  await journal.safe(Number.MAX_SAFE_INTEGER);
+  await journal.discardUpTo(Number.MAX_SAFE_INTEGER);
   assert.equal(parts(directory).length, 1, "the one that grows stays");
   const total = sum.total;
   await journal.close();
@@ -166,7 +166,7 @@ test("a crash amid forgetting loses neither entries nor what they come to", asyn
     },
   }));
   const { last } = journal;
-  await assert.rejects(journal.safe(Number.MAX_SAFE_INTEGER), /crashed/);
+  await assert.rejects(journal.discardUpTo(Number.MAX_SAFE_INTEGER), /crashed/);
   const again = await openNumbers(directory);
   assert.deepEqual([again.last, again.sum.total, again.quarantine], [last, last.sequence, undefined]);
   assert.equal(parts(directory).length, 1, "what was being forgotten is gone");

@@ -38,8 +38,8 @@ test("a transfer of everything recalls what this box and a linked one hold", asy
   const cluster = await schoolWithFriend();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
-  await north.stands();
-  await south.stands();
+  await north.showPresence();
+  await south.showPresence();
   assert.equal(cluster.account.allowances, 20_000);
   assert.deepEqual(await south.ask(transfer(30_000)), { balance: 0 });
   assert.deepEqual(cluster.breaches(), []);
@@ -49,7 +49,7 @@ test("credit that a cut-off box holds is neither given nor paid out, and the ref
   const cluster = await schoolWithFriend();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
-  await north.stands();
+  await north.showPresence();
   await north.cut();
   const payOut = {
     name: "pay-out",

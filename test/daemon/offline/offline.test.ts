@@ -24,7 +24,7 @@ test("cut off, what was set aside is what can be spent; after the heal it is boo
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id, 12);
-  await place.stands();
+  await place.showPresence();
   assert.equal(cluster.free, 40_000);
   assert.equal(place.spendable, 50_000, "here its own counts in");
   await place.cut();
@@ -51,7 +51,7 @@ test("whoever follows hears that a job ended, and how, when it did; and hears it
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   const reserved = await place.reserve("j1");
   place.told.length = 0;
@@ -87,7 +87,7 @@ test("whoever follows hears that a job ended, and how, when it did; and hears it
 test("revisions only grow, whatever is laid over the copy", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   for (const id of ["j1", "j2", "j3"]) await place.accept(id);
   await place.settle(await place.reserve("j2"), 1);
@@ -122,7 +122,7 @@ test("a restart in the middle of an outage forgets nothing", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.pay("c-1", 500);
   await place.settle(await place.reserve("j1"), 2);
@@ -147,7 +147,7 @@ test("a release that began cut off is ended by the journal, linked or not", asyn
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   const reserved = await place.reserve("j1");
   await place.heal();
@@ -199,7 +199,7 @@ test("an overdraft is granted by the policy of the box alone, to each and to all
   };
   const place = await OfflineBox.open(t, cluster, "box-1", { policy });
   for (const id of ["j1", "j2"]) await place.accept(id);
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   await place.accept("j3");
   assert.equal(place.spendable, 2_000);
@@ -219,7 +219,7 @@ test("a job whose document is elsewhere, or was given to another box, is not rel
     by: operator,
     job: { ...jobOf("j2", facts(1)), spoolBox: "elsewhere" as never },
   });
-  await place.stands();
+  await place.showPresence();
   await place.cut();
   for (const id of ["j1", "j2"]) assert.deepEqual(await place.release(id), { refused: "job-not-here" });
   assert.deepEqual(await place.ask({ name: "cancel-job", by: asAmelie, job: "j2" as JobId, reason: "r" }), {

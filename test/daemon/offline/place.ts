@@ -204,11 +204,11 @@ export class OfflineBox {
   }
 
   /** Stands there for a while: what they may need is set aside. */
-  async stands(): Promise<void> {
+  async showPresence(): Promise<void> {
     const asks = (): number =>
       this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
     const before = asks();
-    this.offline.presence(amelie);
+    this.offline.notePresence(amelie);
     await this.until(() => asks() > before);
     await this.until(() => true);
   }

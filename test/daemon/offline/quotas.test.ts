@@ -68,7 +68,7 @@ test("with the line cut two boxes print no more than the department has, and exa
   const cluster = await department(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
-  await south.stands();
+  await south.showPresence();
   await south.cut();
   const there = await printAll(south, "s", 60);
   assert.equal(there, 10, "what was lent to it");
@@ -89,7 +89,7 @@ test("a box that was lent nothing prints nothing of a quota while it is cut off,
 test("a print that began while the line was cut is settled once it is back", async (t) => {
   const cluster = await department(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
-  await south.stands();
+  await south.showPresence();
   await south.cut();
   await south.accept("s1", 3);
   const held = await south.reserve("s1");
@@ -104,7 +104,7 @@ test("pages that a box holds unused are fetched by the box that needs them", asy
   const cluster = await department(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
-  await south.stands();
+  await south.showPresence();
   assert.equal(counted(cluster)?.allowances, 10);
   assert.equal(await printAll(north, "n", 60), 40);
   assert.deepEqual(cluster.breaches(), []);
@@ -154,7 +154,7 @@ test("after a change to a smaller group and another period, a cut-off box prints
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   assert.equal(await printAll(north, "n", 1), 1);
-  await south.stands();
+  await south.showPresence();
   await cluster.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   await south.cut();
   assert.equal(await printAll(south, "s", 9), 2);
@@ -166,7 +166,7 @@ test("after a change to a smaller group and another period, a cut-off box prints
 test("pages of a print that was made cut off go back to the quota once the line is back", async (t) => {
   const cluster = await department(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
-  await south.stands();
+  await south.showPresence();
   await south.cut();
   await south.accept("s1", 5);
   const held = await south.reserve("s1");

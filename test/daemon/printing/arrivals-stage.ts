@@ -121,9 +121,9 @@ export function stage(
       }
     }
   };
-  const still = () => accounting.ask({ name: "job", id: job.id });
-  const act: Accounting["propose"] = async (command) => {
-    const outcome = await accounting.propose(command);
+  const still = () => accounting.query({ name: "job", id: job.id });
+  const act: Accounting["execute"] = async (command) => {
+    const outcome = await accounting.execute(command);
     assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
     return outcome;
   };

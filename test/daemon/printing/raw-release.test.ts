@@ -90,7 +90,7 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
     printer,
     handles,
     release,
-    userCredit: () => deps.accounting.ask({ name: "user-credit", user: ann }),
+    userCredit: () => deps.accounting.query({ name: "user-credit", user: ann }),
   };
 }
 

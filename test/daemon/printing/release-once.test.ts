@@ -61,14 +61,14 @@ test("asked twice at once and again after the end and after a restart, a release
   const [one, two] = await Promise.all([releases.releaseOnce(request), releases.releaseOnce(request)]);
   assert.deepEqual(one, two);
   await releases.idle();
-  assert.equal(accounting.ask({ name: "job", id: job.id }), undefined, "it printed and ended");
+  assert.equal(accounting.query({ name: "job", id: job.id }), undefined, "it printed and ended");
   assert.deepEqual(await releases.releaseOnce(request), one);
   assert.deepEqual(await started().releaseOnce(request), one);
   assert.deepEqual(await releases.releaseOnce({ ...request, shown: money(1) }), {
     refused: "command-conflict",
   });
   assert.equal(delivered, 1);
-  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
+  assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("a reservation that a process before this one made is left to recovery, not started again", async () => {
@@ -77,7 +77,7 @@ test("a reservation that a process before this one made is left to recovery, not
   const never: Deliver = async () => assert.fail("recovery knows what was sent");
   const releases = new Releases({ accounting, spool, deliver: never, clock, log: quiet, box });
   const request = { id: "http.cli.desk-3-0008" as CommandId, job: job.id, printer: hall, by: operator };
-  const made = await accounting.propose({ name: "reserve", settler: box, ...request });
+  const made = await accounting.execute({ name: "reserve", settler: box, ...request });
   assert.deepEqual(await releases.releaseOnce(request), made);
   assert.equal(releases.knows(job.id), false);
 });
@@ -150,13 +150,13 @@ test("a release asked for while the attempt before clears up waits for that, is 
   await turns();
   await recovery.pass();
   assert.deepEqual(
-    [accounting.ask({ name: "job", id: job.id })?.reservation, releases.knows(job.id)],
+    [accounting.query({ name: "job", id: job.id })?.reservation, releases.knows(job.id)],
     [reserved.id, true],
   );
   print();
   await releases.idle();
   assert.deepEqual(log, ["attempt 1", "cleared", "attempt 2"]);
-  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
+  assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("an attempt that ends while the next is being reserved keeps the printer's turn until it has cleared up", async () => {
@@ -165,9 +165,9 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
   const asked = Promise.withResolvers<void>();
   const accounting: Accounting = {
     ...deps.accounting,
-    propose: async (command) => {
+    execute: async (command) => {
       if (command.id === key) await asked.promise;
-      return deps.accounting.propose(command);
+      return deps.accounting.execute(command);
     },
   };
   const key = "http.cli.desk-3-0010" as CommandId;
@@ -194,7 +194,7 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
   print();
   await releases.idle();
   assert.deepEqual(log, ["attempt 1", "cleared", "attempt 2"]);
-  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
+  assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("what the attempt before found its document to be is known before money is set aside again", async () => {
@@ -225,7 +225,7 @@ test("what recovery ends is cleared up before the job is released again", async 
   const { deps, job } = school();
   const { accounting, clock } = deps;
   const { releases, clearing, letClear, print, log } = tail(accounting, clock as ManualClock);
-  const left = await accounting.propose({
+  const left = await accounting.execute({
     name: "reserve",
     settler: box,
     job: job.id,
@@ -257,7 +257,7 @@ test("a key of which nothing came is refused while the job lives: its client wou
   const started = (deliver: Deliver): Releases =>
     new Releases({ accounting, spool, deliver, clock, log: quiet, box });
   const request = { id: "http.cli.desk-3-0012" as CommandId, job: job.id, printer: hall, by: operator };
-  const left = await accounting.propose({ name: "reserve", settler: box, ...request });
+  const left = await accounting.execute({ name: "reserve", settler: box, ...request });
   assert.ok(!isRefusal(left));
   const releases = started(() => Promise.reject(off));
   const nothing = { deliveryOf: async () => undefined, clearDelivery: async () => undefined };
@@ -265,7 +265,7 @@ test("a key of which nothing came is refused while the job lives: its client wou
   await new Recovery({ accounting, spool: nothing, releases, recall, clock, log: quiet, box }).pass();
   const voided = { refused: "job-not-possible", with: { reservation: left.id } };
   assert.deepEqual(await releases.releaseOnce(request), voided);
-  assert.equal(accounting.ask({ name: "job", id: job.id })?.state, "pending-held");
+  assert.equal(accounting.query({ name: "job", id: job.id })?.state, "pending-held");
 
   const other = { ...request, id: "http.cli.desk-3-0013" as CommandId };
   const tried = await releases.releaseOnce(other);
@@ -279,7 +279,7 @@ test("a key of which nothing came is refused while the job lives: its client wou
   const last = started(async () => printed);
   assert.ok(!isRefusal(await last.releaseOnce({ ...request, id: "http.cli.desk-3-0014" as CommandId })));
   await last.idle();
-  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
+  assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("whoever asks while somebody else is just being refused is answered for themselves; of two who may print, one does", async () => {
@@ -304,7 +304,7 @@ test("whoever asks while somebody else is just being refused is answered for the
 test("a job sent with a PIN is released by nobody while that is to be typed", async () => {
   const { deps, job } = school();
   const { accounting, clock } = deps;
-  await accounting.propose({
+  await accounting.execute({
     name: "cancel-job",
     by: operator,
     job: job.id,
@@ -315,7 +315,7 @@ test("a job sent with a PIN is released by nobody while that is to be typed", as
     id: `${job.id.slice(0, -1)}${job.id.endsWith("0") ? "1" : "0"}` as typeof job.id,
     pin: "hash",
   };
-  await accounting.propose({ name: "accept-job", by: operator, job: locked });
+  await accounting.execute({ name: "accept-job", by: operator, job: locked });
   let isTyped = false;
   const deliver: Deliver = async () =>
     ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
@@ -369,5 +369,5 @@ test("a job that is about to be deleted is not released", async () => {
     refuse("job-not-found"),
   );
   assert.deepEqual(await releases.release({ ...request, ticket: plainTicket }), refuse("job-not-found"));
-  assert.equal(accounting.ask({ name: "job", id: job.id })?.reservation, undefined);
+  assert.equal(accounting.query({ name: "job", id: job.id })?.reservation, undefined);
 });

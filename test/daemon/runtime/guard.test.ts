@@ -19,7 +19,7 @@ test("an address is refused where the box, its etcd or another box listens, wher
     { host: "10.0.0.2", port: 7443 },
     { host: "box3.example", port: 7443 },
   ]);
-  guard.listens([8631, 8080, 2379, 9100, undefined]);
+  guard.addOwnPorts([8631, 8080, 2379, 9100, undefined]);
   const why = (uri: string): unknown => {
     const opened = openPrinter(uri, depsWith(guard));
     return isRefusal(opened) ? opened.with?.["detail"] : undefined;
@@ -91,7 +91,7 @@ test("a name that leads to the box is found out as the connection is made, whate
   for (const uri of uris) assert.notEqual(await reached(uri), "printer-forbidden", uri);
   assert.ok(connections >= uris.length);
   connections = 0;
-  guard.listens([port]);
+  guard.addOwnPorts([port]);
   for (const uri of uris) assert.equal(await reached(uri), "printer-forbidden", uri);
   assert.equal(connections, 0);
 });
@@ -105,7 +105,7 @@ test("SNMP asks nobody there either", async (t) => {
   const { port } = agent.address();
   const guard = new Guard();
   const ask = (): Promise<unknown> =>
-    SnmpLine.to(
+    SnmpLine.withConnection(
       "127.1",
       { clock: systemClock, random: systemRandom, access: { community: "public", port }, guard },
       AbortSignal.timeout(10_000),
@@ -114,7 +114,7 @@ test("SNMP asks nobody there either", async (t) => {
   await assert.rejects(ask(), (error) => isFault(error) && error.trouble === "printer-unreachable");
   assert.ok(questions > 0);
   questions = 0;
-  guard.listens([port]);
+  guard.addOwnPorts([port]);
   await assert.rejects(ask(), (error) => isFault(error) && error.trouble === "printer-forbidden");
   assert.equal(questions, 0);
 });

@@ -166,7 +166,7 @@ test("the box's own ports are refused by address, by name, after a redirect and 
     ),
   );
   const guard = new Guard();
-  guard.listens([own]);
+  guard.addOwnPorts([own]);
   const blocked = { code: "ERR_IP_BLOCKED" };
   for (const proxy of [undefined, `127.0.0.1:${other}`]) {
     const http = testHttpClient({ resolve: loopback, settings: () => ({ proxy, withoutProxy: [] }) }, guard);

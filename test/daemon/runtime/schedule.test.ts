@@ -39,7 +39,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
   assert.equal(runs, 1);
   clock.advance(10_000);
   assert.equal(runs, 1, "the first still runs");
-  const joined = schedule.soon();
+  const joined = schedule.runNow();
   finish();
   await joined;
   assert.equal(runs, 1, "soon joins the run under way");
@@ -59,7 +59,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
   finish();
   await stopping;
   clock.advance(10_000);
-  await schedule.soon();
+  await schedule.runNow();
   assert.deepEqual([runs, clock.waiting], [3, 0]);
 });
 

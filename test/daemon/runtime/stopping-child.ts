@@ -10,4 +10,4 @@ shutdown.add("server", () => void server.close());
 shutdown.add("step", () => {
   if (process.argv[2] === "fails") throw new Error("as asked");
 });
-shutdown.atSignals();
+shutdown.handleSignals();

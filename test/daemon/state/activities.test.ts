@@ -18,7 +18,7 @@ const choose = (world: World, job: string, activity: string): void =>
   void world.must({ name: "change-job", by: asAmelie, job: job as JobId, activity });
 
 function release(world: World, job: string): string {
-  const held = world.propose({
+  const held = world.execute({
     name: "reserve",
     by: asAmelie,
     job: job as JobId,

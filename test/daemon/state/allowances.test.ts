@@ -80,7 +80,7 @@ test("a grant never exceeds what is free, and a quarter counts what is there alr
 });
 
 test("no box asks for another", () => {
-  const answer = town().propose({
+  const answer = town().execute({
     name: "grant-allowance",
     by: byBox,
     box: away,
@@ -94,7 +94,7 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
   const world = town(10_000);
   grant(world);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
-  const answer = world.propose({
+  const answer = world.execute({
     name: "reserve",
     by: asAmelie,
     job: "j1" as JobId,
@@ -105,7 +105,7 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
     refused: "account-limit-reached",
     with: { missing: 1_500, account: creditAccount },
   });
-  const less = world.propose({
+  const less = world.execute({
     name: "adjust",
     by: operator,
     id: "c-9" as never,

@@ -132,7 +132,7 @@ test("nothing is kept while a box of the first level could not read it", () => {
   const world = arrive(school(money(0)));
   const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
   world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });
-  assert.deepEqual(world.propose(refused), refuse("upgrade-under-way"));
+  assert.deepEqual(world.execute(refused), refuse("upgrade-under-way"));
   world.must({
     name: "tell-refusal",
     by: byBox,

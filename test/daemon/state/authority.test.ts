@@ -51,7 +51,7 @@ function isHeard(name: CommandName, { from, session, login = "ann" }: Origin): b
   world.from = from;
   world.session = session;
   const by = { kind: "operator", name: login } as const;
-  const outcome = world.propose({ name, by, id: "c-1" as CommandId, ...samples[name][1] } as Command);
+  const outcome = world.execute({ name, by, id: "c-1" as CommandId, ...samples[name][1] } as Command);
   return !isRefusal(outcome) || (outcome.refused !== "browser-needed" && outcome.refused !== "box-observes");
 }
 
@@ -89,17 +89,17 @@ test("a session proves whose it is, and no more: not another's name, not another
   } as const;
   world.must({ name: "open-session", by: asAnn, user: ann, hash: "forged", address: "", agent: "" });
   world.session = "forged";
-  assert.deepEqual(world.propose(topUp), { refused: "browser-needed" });
+  assert.deepEqual(world.execute(topUp), { refused: "browser-needed" });
   world.session = "of-amelie";
   const asAmelie = { kind: "user", name: "amelie" } as const;
   assert.deepEqual(
-    world.propose({ name: "change-user", by: asAmelie, user: ann, change: { password: "x" } }),
+    world.execute({ name: "change-user", by: asAmelie, user: ann, change: { password: "x" } }),
     {
       refused: "browser-needed",
     },
   );
   assert.deepEqual(
-    world.propose({ name: "change-user", by: asAmelie, user: amelie, change: { roles: ["administrator"] } }),
+    world.execute({ name: "change-user", by: asAmelie, user: amelie, change: { roles: ["administrator"] } }),
     {
       refused: "browser-needed",
     },
@@ -108,7 +108,7 @@ test("a session proves whose it is, and no more: not another's name, not another
   world.must(topUp);
   world.now += 13 * 60 * 60_000;
   assert.deepEqual(
-    world.propose({ ...topUp, id: "c-2" as CommandId }),
+    world.execute({ ...topUp, id: "c-2" as CommandId }),
     { refused: "browser-needed" },
     "a browser left alone",
   );
@@ -124,12 +124,12 @@ test("a cashier adds credit at an observer, in their own browser, and does nothi
   world.from = away;
   const asCarl = { kind: "operator", name: "carl" } as const;
   const credit = { by: asCarl, user: amelie, amount: money(100), reason: "cash" } as const;
-  assert.deepEqual(world.propose({ name: "top-up", id: "c-1" as CommandId, ...credit }), {
+  assert.deepEqual(world.execute({ name: "top-up", id: "c-1" as CommandId, ...credit }), {
     refused: "browser-needed",
   });
   world.session = "of-carl";
   world.must({ name: "top-up", id: "c-2" as CommandId, ...credit });
-  assert.deepEqual(world.propose({ name: "adjust", id: "c-3" as CommandId, ...credit }), {
+  assert.deepEqual(world.execute({ name: "adjust", id: "c-3" as CommandId, ...credit }), {
     refused: "account-authorization-failed",
   });
 });
@@ -139,7 +139,7 @@ test("an observer takes so much money a day; what another box takes is not count
   const by = { kind: "operator", name: "ann" } as const;
   let n = 0;
   const pay = (amount: number) =>
-    world.propose({
+    world.execute({
       name: "top-up",
       by,
       id: `c-${n++}` as CommandId,
@@ -161,9 +161,9 @@ test("an observer takes so much money a day; what another box takes is not count
     amount: money(1),
     reason: "error",
   } as const;
-  assert.equal((world.propose(gift) as { refused?: string }).refused, "box-takes-no-more");
+  assert.equal((world.execute(gift) as { refused?: string }).refused, "box-takes-no-more");
   assert.ok(
-    !isRefusal(world.propose({ ...gift, amount: money(-1) })),
+    !isRefusal(world.execute({ ...gift, amount: money(-1) })),
     "what goes out is bounded by what is there",
   );
   world.now += 6 * 60 * 60_000;

@@ -44,7 +44,7 @@ const joining = (more: Partial<Command<"join-box">> = {}): Command<"join-box"> =
 test("a token admits one box, as an observer, once", () => {
   const world = founded();
   assert.equal(world.must(joining()).role, "observer");
-  assert.deepEqual(world.propose(joining({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joining({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
   assert.equal(world.get("/q/box/box-3"), undefined);
   assert.deepEqual(world.get("/q/epoch/box-2"), { epoch: 1 });
 });
@@ -54,7 +54,7 @@ test("a token is good for its time: after it, and before it was made, it admits 
   const madeAt = world.now;
   for (const at of [madeAt + joinTokenMs, madeAt - 1, madeAt + 24 * 60 * 60_000]) {
     world.now = at;
-    assert.deepEqual(world.propose(joining()), { refused: "join-token-expired" });
+    assert.deepEqual(world.execute(joining()), { refused: "join-token-expired" });
   }
   world.now = madeAt + joinTokenMs - 1;
   world.must(joining());
@@ -63,15 +63,15 @@ test("a token is good for its time: after it, and before it was made, it admits 
 test("a token that was ended admits nobody; nor does a secret nobody made", () => {
   const world = founded();
   world.must({ name: "end-join-token", by, hash: "h" });
-  assert.deepEqual(world.propose(joining()), { refused: "join-token-unknown" });
-  assert.deepEqual(world.propose(joining({ hash: "x" })), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joining()), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joining({ hash: "x" })), { refused: "join-token-unknown" });
 });
 
 test("a box that is there is not admitted again under its name", () => {
   const world = founded();
   world.must(joining());
   world.must({ name: "add-join-token", by, hash: "h" });
-  assert.deepEqual(world.propose(joining()), {
+  assert.deepEqual(world.execute(joining()), {
     refused: "already-exists",
     with: { kind: "box", name: "library" },
   });
@@ -85,13 +85,13 @@ test("who takes another's place removes it in the same moment, and what it then 
   world.must(joining({ hash: "r", box: "box-3" as BoxId, boxName: "hall" }));
   assert.match(JSON.stringify(world.get("/q/box/box-1")), /"removed"/);
   // The world's commands come from box-1.
-  assert.deepEqual(world.propose({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
-  assert.deepEqual(world.propose({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
+  assert.deepEqual(world.execute({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
+  assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
 test("a box says who issues its receipts in a few lines, and what it says again is written once", () => {
   const world = founded();
-  const says = (issuer: string) => world.propose({ name: "report-box", by, box, issuer });
+  const says = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
   says("School");
   says("School");
   assert.deepEqual(world.get("/q/issuer/box-1"), [{ name: "School", since: world.now }]);
@@ -107,7 +107,7 @@ test("a removed box is asked nothing more, and reports nothing", () => {
   world.must({ name: "remove-box", by, box: second, reason: "stolen" });
   world.must({ name: "remove-box", by, box: second, reason: "again" });
   assert.equal((world.get("/q/box/box-2") as { removed: { reason: string } }).removed.reason, "stolen");
-  assert.deepEqual(world.propose({ name: "report-box", by, box: second, role: "voter" }), {
+  assert.deepEqual(world.execute({ name: "report-box", by, box: second, role: "voter" }), {
     refused: "no-such-thing",
     with: { kind: "box", name: second },
   });
@@ -165,7 +165,7 @@ test("a box that goes on alone begins another life of the ledger, in which the o
     incarnation: "next",
   } as const;
   world.from = second;
-  assert.deepEqual(world.propose(recover), { refused: "box-observes" }, "no other box says so for it");
+  assert.deepEqual(world.execute(recover), { refused: "box-observes" }, "no other box says so for it");
   world.from = box;
   world.must(recover);
   const { revision } = world;
@@ -204,7 +204,7 @@ test("the first fingerprint of a key that a box tells of stays: another one late
     "pepper.key": "a",
     "card-index-2.key": "c",
   });
-  const long = world.propose({ name: "report-box", by, box, keys: { "pepper.key": "x".repeat(3_000) } });
+  const long = world.execute({ name: "report-box", by, box, keys: { "pepper.key": "x".repeat(3_000) } });
   assert.deepEqual(long, { refused: "bad-input", with: { field: "keys", detail: "too-long", n: 2_000 } });
 });
 

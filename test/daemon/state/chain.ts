@@ -124,11 +124,11 @@ export class Chain {
   }
 
   /** Books them, or those given. */
-  drain(entries: readonly JournalEntry[] = this.entries): ReturnType<World["propose"]> {
+  drain(entries: readonly JournalEntry[] = this.entries): ReturnType<World["execute"]> {
     const before = this.#world.from;
     this.#world.from = this.box;
     try {
-      return this.#world.propose({ name: "drain", by: byBox, box: this.box, entries });
+      return this.#world.execute({ name: "drain", by: byBox, box: this.box, entries });
     } finally {
       this.#world.from = before;
     }

@@ -11,7 +11,7 @@ import { amelie, operator, school } from "./school.ts";
 import type { World } from "./world.ts";
 
 const setCode = (world: World, user: UserId, code: string) =>
-  world.propose({ name: "set-code", by: operator, user, index: `1.${code}`, digits: code.length });
+  world.execute({ name: "set-code", by: operator, user, index: `1.${code}`, digits: code.length });
 
 function grow(world: World, to: number): void {
   for (let n = Number(world.get("/q/count/user")); n < to; n++)

@@ -60,7 +60,7 @@ export function sendJob(world: World, mono: number, color = 0, more: Partial<Job
 }
 
 export const tryRelease = (world: World, job: JobId, more: Partial<Command<"reserve">> = {}) =>
-  world.propose({ name: "reserve", by: asAmelie, job, printer: hall, settler: box, ...more });
+  world.execute({ name: "reserve", by: asAmelie, job, printer: hall, settler: box, ...more });
 
 export function release(world: World, job: JobId): ReservationId {
   const held = tryRelease(world, job);
@@ -83,7 +83,7 @@ export const isRefused = (world: World, pages: number): boolean =>
 type RefundSize = Pick<Command<"refund">, "pages" | "colorPages" | "order">;
 
 export const refund = (world: World, reservation: ReservationId, amount: number, size: RefundSize = {}) =>
-  world.propose({
+  world.execute({
     name: "refund",
     by: operator,
     id: refundOf(reservation),

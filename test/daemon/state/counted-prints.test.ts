@@ -62,10 +62,10 @@ test("too many at once and an unknown printer are refused", () => {
     impressions: 1,
   };
   const prints = Array.from({ length: mostCountedAtOnce + 1 }, () => print);
-  assert.ok(isRefusal(world.propose({ name: "count-prints", by: operator, printer: hall, prints })));
+  assert.ok(isRefusal(world.execute({ name: "count-prints", by: operator, printer: hall, prints })));
   assert.ok(
     isRefusal(
-      world.propose({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] }),
+      world.execute({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] }),
     ),
   );
 });

@@ -17,7 +17,7 @@ test("who owes is not made limited before the debt is paid", () => {
     reason: "a lost book",
   });
   const limit = { name: "change-user", by: operator, user: amelie, change: { limited: true } } as const;
-  assert.deepEqual(world.propose(limit), {
+  assert.deepEqual(world.execute(limit), {
     refused: "account-limit-reached",
     with: { missing: 5000, account: userAccount(amelie) },
   });

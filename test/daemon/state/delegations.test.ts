@@ -27,9 +27,9 @@ function office(): World {
 }
 
 const give = (world: World, by: typeof asAmelie | typeof asOdile = asAmelie) =>
-  world.propose({ name: "set-delegation", by, user: amelie, to: odile, endsAt: world.now + hourMs });
+  world.execute({ name: "set-delegation", by, user: amelie, to: odile, endsAt: world.now + hourMs });
 const release = (world: World, job = "j1", more = {}) =>
-  world.propose({ name: "reserve", by: asOdile, job: job as JobId, printer: hall, settler: box, ...more });
+  world.execute({ name: "reserve", by: asOdile, job: job as JobId, printer: hall, settler: box, ...more });
 const refused = (outcome: object): string => (outcome as Partial<Refusal>).refused ?? "done";
 
 test("the assistant releases, the owner pays, and both names stand in the record", () => {
@@ -102,7 +102,7 @@ test("whose group has the right Admin at a printer releases anybody's job there,
 test("an end in the past, after more than thirteen months, or a delegation to oneself is refused", () => {
   const world = office();
   const until = (endsAt: number, to = odile): string =>
-    refused(world.propose({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
+    refused(world.execute({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
   assert.equal(until(world.now), "bad-input");
   assert.equal(until(world.now + 500 * 24 * hourMs), "bad-input");
   assert.equal(until(world.now + hourMs, amelie), "bad-input");

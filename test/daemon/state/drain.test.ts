@@ -161,7 +161,7 @@ test("another history in its place is refused, and nothing of it is booked", () 
 test("no box tells another's journal", () => {
   const { world, chain } = leaving();
   chain.pay("c-1", 2_000);
-  const answer = world.propose({ name: "drain", by: byBox, box: away, entries: chain.entries });
+  const answer = world.execute({ name: "drain", by: byBox, box: away, entries: chain.entries });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
@@ -195,7 +195,7 @@ test("a payment that was booked before, unheard, is not booked again; and its id
   chain.pay("c-2", 1_000);
   chain.drain();
   assert.equal(account(world).balance, 53_000);
-  assert.deepEqual(world.propose({ ...payment, id: "c-2" as CommandId, amount: money(1_000) }), {
+  assert.deepEqual(world.execute({ ...payment, id: "c-2" as CommandId, amount: money(1_000) }), {
     balance: 53_000,
   });
   assert.equal(account(world).balance, 53_000);
@@ -224,7 +224,7 @@ test("an attempt that was asked for and never answered is void, whether it came 
     chain.void(reservation);
     chain.drain();
     assert.deepEqual(
-      world.propose(asked),
+      world.execute(asked),
       { refused: "job-not-possible" },
       "and one that comes late commits nothing",
     );

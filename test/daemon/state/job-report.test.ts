@@ -125,7 +125,7 @@ test("a document that nobody fetched saved its paper, and one that was sent on t
   });
   arrive(world, jobOf("j2", facts(10)));
   const release = { name: "reserve", by: asAmelie, job: "j2" as JobId, settler: box } as const;
-  const refusal = world.propose({ ...release, printer: hall });
+  const refusal = world.execute({ ...release, printer: hall });
   assert.ok(isRefusal(refusal) && refusal.refused === "rule-redirects");
   world.must({ name: "record-refusal", by: asAmelie, job: release.job, printer: hall, refusal });
   const reserved = world.must({ ...release, printer: copier });

@@ -142,7 +142,7 @@ test("whoever is known by a name alone hears why nothing came out, and what to d
   const world = arrive(school(money(50_000), "direct"));
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
-  const refusal = world.propose({ name: "reserve", job, printer: hall, settler: box, by: byBox });
+  const refusal = world.execute({ name: "reserve", job, printer: hall, settler: box, by: byBox });
   assert.ok(isRefusal(refusal));
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
   const [message] = told(world);

@@ -188,7 +188,7 @@ class Town {
     if (!found) return;
     const { id, release } = found;
     const evidence = { ...printed(impressions, final), sent };
-    const answer = this.world.propose({ name: "settle", by: byBox, reservation: id, evidence });
+    const answer = this.world.execute({ name: "settle", by: byBox, reservation: id, evidence });
     assert.equal(isRefusal(answer), release.state !== "open", "a reservation ends once");
     if (isRefusal(answer)) return;
     const came = book.settle(release, evidence);
@@ -201,7 +201,7 @@ class Town {
     if (!found) return;
     const { id, release } = found;
     const job = id.split(".")[0] as JobId;
-    const answer = this.world.propose({ name: "void", by: byBox, reservation: id, job, reason: "r" });
+    const answer = this.world.execute({ name: "void", by: byBox, reservation: id, job, reason: "r" });
     if (release.state === "open") book.giveUp(release);
     else if (release.state === "settled") assert.ok(isRefusal(answer), "what is settled is not voided");
   }
@@ -233,7 +233,7 @@ class Town {
   }
 
   #expect<N extends Command["name"]>(command: Command<N>, expected: book.ExpectedOutcome): Outcome<N> {
-    const answer = this.world.propose(command);
+    const answer = this.world.execute(command);
     assert.equal(
       isRefusal(answer) ? answer.refused : "done",
       expected,

@@ -41,7 +41,7 @@ test("a job given to another is charged to them, with the reason in the log", ()
   const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
   assert.equal(
     (
-      world.propose({ name: "assign-job", by: operator, job: job.id, user: bob, reason: " " }) as {
+      world.execute({ name: "assign-job", by: operator, job: job.id, user: bob, reason: " " }) as {
         refused?: string;
       }
     ).refused,
@@ -66,7 +66,7 @@ test("a job given to another is charged to them, with the reason in the log", ()
     ["job assigned", "1 to bob", "from amelie", "her handout"],
   );
   const asAmelie = { kind: "user", name: "amelie" } as const;
-  const before = world.propose({ name: "reserve", by: asAmelie, job: job.id, printer: hall, settler: box });
+  const before = world.execute({ name: "reserve", by: asAmelie, job: job.id, printer: hall, settler: box });
   assert.ok(isRefusal(before) && before.refused === "account-authorization-failed", "it is hers no more");
   const reserved = world.must({
     name: "reserve",
@@ -77,7 +77,7 @@ test("a job given to another is charged to them, with the reason in the log", ()
   });
   assert.equal(
     (
-      world.propose({ name: "assign-job", by: operator, job: job.id, user: amelie, reason: "late" }) as {
+      world.execute({ name: "assign-job", by: operator, job: job.id, user: amelie, reason: "late" }) as {
         refused?: string;
       }
     ).refused,
@@ -110,11 +110,11 @@ test("who gets a job and cannot pay it keeps it waiting; who left gets none", ()
   const world = withBob(0);
   const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
   world.must({ name: "assign-job", by: operator, job: job.id, user: bob, reason: "his" });
-  const short = world.propose({ name: "reserve", by: operator, job: job.id, printer: hall, settler: box });
+  const short = world.execute({ name: "reserve", by: operator, job: job.id, printer: hall, settler: box });
   assert.ok(isRefusal(short) && short.refused === "account-limit-reached");
   world.must({ name: "assign-job", by: operator, job: job.id, user: amelie, reason: "undone" });
   world.must({ name: "close-user", by: operator, user: bob, jobs: [], reason: "left" });
-  const closed = world.propose({ name: "assign-job", by: operator, job: job.id, user: bob, reason: "his" });
+  const closed = world.execute({ name: "assign-job", by: operator, job: job.id, user: bob, reason: "his" });
   assert.ok(isRefusal(closed) && closed.refused === "account-closed");
   assert.deepEqual(world.breaches(), []);
 });
@@ -145,10 +145,10 @@ test("a job moved to another queue comes out and costs as there; none is moved t
       queue: { name: queue as QueueName, mode, printers: [lab] },
     });
   const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
-  const free = world.propose({ name: "move-job", by: operator, job: job.id, queue: "free" as QueueName });
+  const free = world.execute({ name: "move-job", by: operator, job: job.id, queue: "free" as QueueName });
   assert.ok(isRefusal(free) && free.refused === "job-not-possible");
   world.must({ name: "move-job", by: operator, job: job.id, queue: "labs" as QueueName });
-  const old = world.propose({ name: "reserve", by: operator, job: job.id, printer: hall, settler: box });
+  const old = world.execute({ name: "reserve", by: operator, job: job.id, printer: hall, settler: box });
   assert.ok(isRefusal(old) && old.refused === "printer-not-compatible");
   assert.equal(
     world.must({ name: "reserve", by: operator, job: job.id, printer: lab, settler: box }).quote.total,
@@ -162,7 +162,7 @@ test("a job moved to another queue comes out and costs as there; none is moved t
       sender: { strength: "none", named: "x", address: "192.0.2.9" },
     } as Job,
   });
-  const nobodys = world.propose({
+  const nobodys = world.execute({
     name: "move-job",
     by: operator,
     job: unclaimed.id,
@@ -179,7 +179,7 @@ test("a price profile leaves once no printer follows it, a terminal with its scr
     price: "default" as PriceName,
     usedBy: [hall],
   } as const;
-  const used = world.propose(remove);
+  const used = world.execute(remove);
   assert.ok(isRefusal(used) && used.refused === "still-in-use");
   assert.equal(used.with?.["name"], "hall");
   world.must({
@@ -209,17 +209,17 @@ test("whoever changes what somebody else changed meanwhile is told, and nothing 
   const world = school();
   const uri = "folder:/paper/hall";
   const set = (comment: string, version: number) =>
-    world.propose({ name: "set-printer", by: operator, printer: hall, uri, comment, version });
+    world.execute({ name: "set-printer", by: operator, printer: hall, uri, comment, version });
   assert.ok(!isRefusal(set("first", 1)));
   const second = set("second", 1);
   assert.ok(isRefusal(second) && second.refused === "changed-meanwhile");
   assert.ok(!isRefusal(set("second", 2)), "who has seen it may");
   assert.ok(isRefusal(set("new", 0)), "a new one of a name that is there already");
   const price = { name: "default" as PriceName, sizes: {}, mono: money(100) };
-  assert.ok(isRefusal(world.propose({ name: "set-price", by: operator, profile: price, version: 7 })));
+  assert.ok(isRefusal(world.execute({ name: "set-price", by: operator, profile: price, version: 7 })));
   assert.ok(
     isRefusal(
-      world.propose({ name: "change-user", by: operator, user: amelie, change: { name: "A" }, version: 2 }),
+      world.execute({ name: "change-user", by: operator, user: amelie, change: { name: "A" }, version: 2 }),
     ),
   );
   assert.equal(
@@ -234,8 +234,8 @@ test("whoever changes what somebody else changed meanwhile is told, and nothing 
   );
   const queue = { name: pages, mode: "pull", printers: [hall] } as const;
   assert.ok(
-    isRefusal(world.propose({ name: "set-queue", by: operator, queue, makeDefault: false, version: 9 })),
+    isRefusal(world.execute({ name: "set-queue", by: operator, queue, makeDefault: false, version: 9 })),
   );
   const terminal = { name: "hall" as TerminalName, printers: [hall] };
-  assert.ok(isRefusal(world.propose({ name: "set-terminal", by: operator, terminal, version: 1 })));
+  assert.ok(isRefusal(world.execute({ name: "set-terminal", by: operator, terminal, version: 1 })));
 });

@@ -63,7 +63,7 @@ test("a failure is tried again after an hour, a refused password only the next n
   assert.ok(isDue());
   assert.ok(
     isRefusal(
-      world.propose({ name: "set-nightly-backup", by, plan: { ...plan, folder: "nas" }, secrets: {} }),
+      world.execute({ name: "set-nightly-backup", by, plan: { ...plan, folder: "nas" }, secrets: {} }),
     ),
   );
 });

@@ -40,7 +40,7 @@ function staff(
 
 const as = (login: string) => ({ kind: "operator", name: login }) as const;
 const refusal = (world: World, command: Command): string =>
-  (world.propose(command) as Partial<Refusal>).refused ?? "done";
+  (world.execute(command) as Partial<Refusal>).refused ?? "done";
 let serial = 0;
 const topUp = (login: string, user: UserId = amelie): Command => ({
   name: "top-up",

@@ -35,12 +35,12 @@ test("whatever came, moved and went, all stand in order, both ways, from any pla
   for (const n of [0, 3_000, 10]) {
     change(n);
     const expected = inOrder(items);
-    assert.deepEqual([...ordered.behind(undefined, false)], expected);
-    assert.deepEqual([...ordered.behind(undefined, true)], expected.toReversed());
+    assert.deepEqual([...ordered.iterateAfter(undefined, false)], expected);
+    assert.deepEqual([...ordered.iterateAfter(undefined, true)], expected.toReversed());
     for (const i of [0, 511, 512, expected.length - 1]) {
       const { id, value: at } = expected[i] as Item;
-      assert.deepEqual([...ordered.behind({ id, at }, false)], expected.slice(i + 1));
-      assert.deepEqual([...ordered.behind({ id, at }, true)], expected.slice(0, i).toReversed());
+      assert.deepEqual([...ordered.iterateAfter({ id, at }, false)], expected.slice(i + 1));
+      assert.deepEqual([...ordered.iterateAfter({ id, at }, true)], expected.slice(0, i).toReversed());
     }
   }
 });
@@ -49,7 +49,7 @@ test("the last one may go, and the next may come", () => {
   const item = { id: "a", value: 1 };
   const ordered = new SortedIndex<Item>(({ value }) => value, [item]);
   ordered.delete(item);
-  assert.deepEqual([...ordered.behind(undefined, true), ...ordered.behind({ id: "a", at: 1 }, false)], []);
+  assert.deepEqual([...ordered.iterateAfter(undefined, true), ...ordered.iterateAfter({ id: "a", at: 1 }, false)], []);
   ordered.add(item);
-  assert.deepEqual([...ordered.behind(undefined, false)], [item]);
+  assert.deepEqual([...ordered.iterateAfter(undefined, false)], [item]);
 });

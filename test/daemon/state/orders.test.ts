@@ -37,7 +37,7 @@ const quote = (world: World, price: number) =>
     answer: "Ready on Friday",
   });
 const answer = (world: World, price?: number) =>
-  world.propose({
+  world.execute({
     name: "answer-order",
     by: asAmelie,
     user: amelie,
@@ -49,7 +49,7 @@ const account = (world: World) =>
 const stateOf = (world: World) => (world.get(`/q/order/${order}`) as PrintRoomOrder).state;
 const refusal = (outcome: unknown) => (isRefusal(outcome) ? outcome.refused : undefined);
 const release = (world: World, by: Command["by"]) =>
-  world.propose({ name: "reserve", by, job, printer: hall, settler: box });
+  world.execute({ name: "reserve", by, job, printer: hall, settler: box });
 const settle = (world: World, impressions: number) => {
   const reservation = ([...world.scan("/q/reservation/")][0]?.id ?? "none") as ReservationId;
   return world.must({
@@ -145,7 +145,7 @@ test("refused: more than the credit, an option that is not offered, another's do
   arrive(world, jobOf("j2", facts(1)));
   const place = (part: object, user = amelie) =>
     refusal(
-      world.propose({
+      world.execute({
         name: "place-order",
         by: asAmelie,
         user,

@@ -92,7 +92,7 @@ function reserve(
   { printer = hall, change, by = asAmelie }: Release = {},
 ): Reservation | RefusalCode {
   const ticket = { ...job.ticket, ...change };
-  const answer = world.propose({
+  const answer = world.execute({
     name: "reserve",
     by,
     job: job.id,
@@ -172,7 +172,7 @@ test("a printer that counts more than was reserved: the user's files are convert
     { job: job.id, user: amelie, printer: hall, counted: 500, reserved: 3, at: world.now },
   ]);
   assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
-  assert.ok(isRefusal(world.propose({ name: "clear-overrun", by: operator, job: "another" as JobId })));
+  assert.ok(isRefusal(world.execute({ name: "clear-overrun", by: operator, job: "another" as JobId })));
   world.must({ name: "clear-overrun", by: operator, job: job.id });
   assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
 });
@@ -245,7 +245,7 @@ test("a raw queue prices the file as it is, whatever its client asked for, and c
 test("a queue is raw or tied, and to its own printers only", () => {
   const world = site({ driver });
   const set = (queue: Partial<Queue>) =>
-    world.propose({
+    world.execute({
       name: "set-queue",
       by: operator,
       makeDefault: true,

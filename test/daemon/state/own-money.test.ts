@@ -106,7 +106,7 @@ test("a grant that has ended is not taken back out of own money", () => {
   site.world.now = Date.UTC(2026, 0, 7);
   const grant = { user: amelie, amount: money(2 * euro), next: "2026-01-06", zone, reason: "undone" };
   assert.equal(
-    refusalOf(site.world.propose({ name: "take-back-grant", by, id: site.id(), ...grant })),
+    refusalOf(site.world.execute({ name: "take-back-grant", by, id: site.id(), ...grant })),
     "account-limit-reached",
   );
 });

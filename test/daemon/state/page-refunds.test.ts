@@ -215,7 +215,7 @@ function quoteOrder(world: World): JobId {
   return job;
 }
 
-const accept = (world: World) => world.propose({ name: "answer-order", by: asAmelie, ...ofOrder, price });
+const accept = (world: World) => world.execute({ name: "answer-order", by: asAmelie, ...ofOrder, price });
 
 test("an order is refused for a quota when it is accepted, holds its pages from then on, and frees them when it is canceled", () => {
   const world = withQuotas();

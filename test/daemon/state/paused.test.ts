@@ -7,7 +7,7 @@ import { arrive, asAmelie, facts, hall, jobOf, operator, pages, school } from ".
 import { box, type World } from "./world.ts";
 
 const reserve = (world: World, id: string) =>
-  world.propose({
+  world.execute({
     name: "reserve",
     by: asAmelie,
     job: id as JobId,

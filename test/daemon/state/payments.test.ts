@@ -110,7 +110,7 @@ test("a person whose account was closed meanwhile begins no payment", () => {
     id: `${payment.slice(0, -1)}0` as PaymentId,
   };
   world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
-  assert.deepEqual(world.propose({ name: "begin-payment", by: asAmelie, payment: next }), {
+  assert.deepEqual(world.execute({ name: "begin-payment", by: asAmelie, payment: next }), {
     refused: "account-closed",
   });
   assert.equal(world.must({ name: "begin-payment", by: byBox, payment: next }).state, "open");
@@ -120,15 +120,15 @@ test("another amount, another person, another id or a trial is no credit", () =>
   const { world, credit } = paying();
   for (const wrong of [{ amount: money(1_000_000) }, { id: "mine" as CommandId }, { user: hugo }])
     assert.ok(
-      isRefusal(world.propose({ ...credit, ...wrong } as Command<"credit-payment">)),
+      isRefusal(world.execute({ ...credit, ...wrong } as Command<"credit-payment">)),
       JSON.stringify(wrong),
     );
   assert.ok(
-    isRefusal(world.propose({ name: "change-payment", by: byBox, payment, change: { state: "paid" } })),
+    isRefusal(world.execute({ name: "change-payment", by: byBox, payment, change: { state: "paid" } })),
     "real money is credited",
   );
   const trial = paying("test");
-  assert.ok(isRefusal(trial.world.propose(trial.credit)));
+  assert.ok(isRefusal(trial.world.execute(trial.credit)));
   assert.equal(
     trial.world.must({ name: "change-payment", by: byBox, payment, change: { state: "paid" } }).state,
     "paid",
@@ -164,7 +164,7 @@ test("money that the provider takes back is owed where it was spent, and the nex
   assert.deepEqual(world.must(reverse(100_000)), { balance: -70_000 });
   assert.equal(accountOf(world).owed, 70_000);
   assert.deepEqual(world.breaches(), []);
-  assert.ok(isRefusal(world.propose(reverse(100_001))), "never more than was paid");
+  assert.ok(isRefusal(world.execute(reverse(100_001))), "never more than was paid");
   world.must({
     name: "top-up",
     by: operator,
@@ -213,7 +213,7 @@ test("a refund of three pages is asked for, two are given, and both are told", (
   } as const;
   assert.equal(world.must(decision).decision?.pages, 2);
   assert.equal(accountOf(world).balance, 46_000, "two pages more than after the print");
-  assert.deepEqual(world.propose(decision), refuse("refunded-before"));
+  assert.deepEqual(world.execute(decision), refuse("refunded-before"));
   const again = {
     name: "refund",
     by: operator,
@@ -223,7 +223,7 @@ test("a refund of three pages is asked for, two are given, and both are told", (
     amount: money(500),
     reason: "more",
   } as const;
-  assert.ok(isRefusal(world.propose(again)), "a charge is refunded once, wherever it is asked for");
+  assert.ok(isRefusal(world.execute(again)), "a charge is refunded once, wherever it is asked for");
   const [message] = world.get(keys.messages(amelie)) as { refunded: number; facts: object }[];
   assert.deepEqual([message?.refunded, message?.facts], [1_000, { decision: "given", reason: "two were" }]);
   assert.deepEqual(world.breaches(), []);
@@ -251,7 +251,7 @@ test("a refused request gives nothing, and a refund at the desk meanwhile is not
     amount: money(5_000),
     reason: "all",
   });
-  assert.deepEqual(world.propose({ ...no, reservation, amount: money(1_000) }), refuse("refunded-before"));
+  assert.deepEqual(world.execute({ ...no, reservation, amount: money(1_000) }), refuse("refunded-before"));
   assert.equal(accountOf(world).balance, 50_000);
 });
 
@@ -266,7 +266,7 @@ test("a leaver is paid out once, with its reference, and never more than they ha
     amount: money(50_000),
     reason: "SEPA 2026-118",
   } as const;
-  assert.ok(isRefusal(world.propose({ ...out, id: "o0" as CommandId, amount: money(50_001) })));
+  assert.ok(isRefusal(world.execute({ ...out, id: "o0" as CommandId, amount: money(50_001) })));
   assert.deepEqual([world.must(out), world.must(out)], [{ balance: 0 }, { balance: 0 }]);
   const row = moneyRows(world).at(-1);
   assert.deepEqual([row?.means, row?.reason, row?.legs[1]?.account], ["pay-out", "SEPA 2026-118", "payouts"]);
@@ -317,11 +317,11 @@ test("credit goes from one person to another in one act, where that is allowed, 
     amount: money(20_000),
     reason: "a gift",
   } as const;
-  assert.deepEqual(world.propose(gift), refuse("transfers-off"));
+  assert.deepEqual(world.execute(gift), refuse("transfers-off"));
   world.must({ name: "set-transfers", by: operator, open: true });
-  assert.ok(isRefusal(world.propose({ ...gift, to: amelie })), "not to oneself");
-  assert.ok(isRefusal(world.propose({ ...gift, amount: money(50_001) })));
-  assert.ok(isRefusal(world.propose({ ...gift, amount: money(-1) })), "nobody takes");
+  assert.ok(isRefusal(world.execute({ ...gift, to: amelie })), "not to oneself");
+  assert.ok(isRefusal(world.execute({ ...gift, amount: money(50_001) })));
+  assert.ok(isRefusal(world.execute({ ...gift, amount: money(-1) })), "nobody takes");
   assert.deepEqual([world.must(gift), world.must(gift)], [{ balance: 30_000 }, { balance: 30_000 }]);
   assert.equal(accountOf(world, hugo).balance, 20_000);
   assert.equal(moneyRows(world).filter(({ means }) => means === "transfer").length, 2);

@@ -159,8 +159,8 @@ class SchoolOffice {
     };
     arrive(world, { ...jobOf(id, { pages: document, copiesInside: 1, engine: "test" }), ticket });
     const all = reckon(document, wish, this.#tariff);
-    const lacking = notebook.lacking(all, this.#now);
-    const held = world.propose({ name: "reserve", by: asAmelie, job: id, printer: hall, settler: box });
+    const lacking = notebook.findShortfalls(all, this.#now);
+    const held = world.execute({ name: "reserve", by: asAmelie, job: id, printer: hall, settler: box });
     if (isRefusal(held))
       return assert.ok(lacking.has(lackOf(held)), `${JSON.stringify(held)}, by the manual ${[...lacking]}`);
     assert.equal(lacking.size, 0, `printed, by the manual it lacks ${[...lacking]}`);

@@ -142,7 +142,7 @@ export class Notebook {
   }
 
   /** Owners of the quotas that lack something for this print, and "credit". */
-  lacking(use: Use, now: Date): ReadonlySet<string> {
+  findShortfalls(use: Use, now: Date): ReadonlySet<string> {
     const left = this.leftNow(now);
     const short = this.#limits
       .filter((limit, i) => usedOf(limit, use) > (left[i] ?? 0))

@@ -101,7 +101,7 @@ export class Bursary {
   }
 
   grant(user: UserId, amount: number, next = "2026-09-01"): Outcome<"grant-credit"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "grant-credit",
       by,
       id: this.id(),
@@ -116,7 +116,7 @@ export class Bursary {
   /** Answers the row of the payment. */
   payAtTill(user: UserId, amount: number, form: PayForm = "cash"): RowId | Refusal {
     const id = this.id();
-    const paid = this.world.propose({
+    const paid = this.world.execute({
       name: "top-up",
       by,
       id,
@@ -129,7 +129,7 @@ export class Bursary {
   }
 
   takeBack(payment: RowId): Outcome<"take-back"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "take-back",
       by,
       id: takenBackOf(payment),
@@ -172,7 +172,7 @@ export class Bursary {
   }
 
   reverse(user: UserId, payment: PaymentId, total: number): Outcome<"reverse-payment"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "reverse-payment",
       by,
       id: reversalOf(payment, total),
@@ -186,7 +186,7 @@ export class Bursary {
   reserve(user: UserId, pages: number): ReservationId | Refusal {
     const job = `j${this.id().slice(2)}` as JobId;
     arrive(this.world, jobOf(job, facts(pages), "proven", user));
-    const held = this.world.propose({ name: "reserve", by, job, printer: hall, settler: box });
+    const held = this.world.execute({ name: "reserve", by, job, printer: hall, settler: box });
     if (!isRefusal(held)) return held.id;
     this.world.must({ name: "cancel-job", by, job, reason });
     return held;
@@ -204,7 +204,7 @@ export class Bursary {
   }
 
   refund(user: UserId, reservation: ReservationId, amount: number): Outcome<"refund"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "refund",
       by,
       id: refundOf(reservation),
@@ -216,7 +216,7 @@ export class Bursary {
   }
 
   adjust(user: UserId, amount: number, own?: true): Outcome<"adjust"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "adjust",
       by,
       id: this.id(),
@@ -228,7 +228,7 @@ export class Bursary {
   }
 
   writeOff(user: UserId, amount: number): Outcome<"settle-debt"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "settle-debt",
       by,
       id: this.id(),
@@ -240,7 +240,7 @@ export class Bursary {
   }
 
   transfer(user: UserId, to: UserId, amount: number): Outcome<"transfer"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "transfer",
       by,
       id: this.id(),
@@ -252,11 +252,11 @@ export class Bursary {
   }
 
   payOut(user: UserId, amount: number): Outcome<"pay-out"> {
-    return this.world.propose({ name: "pay-out", by, id: this.id(), user, amount: money(amount), reason });
+    return this.world.execute({ name: "pay-out", by, id: this.id(), user, amount: money(amount), reason });
   }
 
   payOutCash(user: UserId, amount: number): Outcome<"pay-out-cash"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "pay-out-cash",
       by,
       id: this.id(),
@@ -268,7 +268,7 @@ export class Bursary {
   }
 
   giveVoucher(user: UserId, voucher: string): Outcome<"give-voucher"> {
-    return this.world.propose({
+    return this.world.execute({
       name: "give-voucher",
       by,
       id: this.id(),
@@ -279,11 +279,11 @@ export class Bursary {
   }
 
   redeem(user: UserId, voucher: string): Outcome<"redeem-voucher"> {
-    return this.world.propose({ name: "redeem-voucher", by, id: this.id(), user, voucher });
+    return this.world.execute({ name: "redeem-voucher", by, id: this.id(), user, voucher });
   }
 
   close(user: UserId): Outcome<"close-user"> {
-    return this.world.propose({ name: "close-user", by, user, jobs: [], reason });
+    return this.world.execute({ name: "close-user", by, user, jobs: [], reason });
   }
 
   /** Sets credit aside for the box, and answers how much. */

@@ -52,7 +52,7 @@ for (const [feature, wanted] of [
     world.must({ name: "report-printer", by: byBox, printer: lobby, capabilities: able });
     world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(5, 5)) });
     const reserveAt = (printer: typeof hall) =>
-      world.propose({
+      world.execute({
         name: "reserve",
         by: asAmelie,
         job: "j1" as JobId,
@@ -110,7 +110,7 @@ test("staff pay half: set aside, charged and explained so, also of a job that st
     ticket: plainTicket,
     settler: box,
   } as const;
-  assert.deepEqual(world.propose({ ...reserve, shown: money(1500) }), {
+  assert.deepEqual(world.execute({ ...reserve, shown: money(1500) }), {
     refused: "price-changed",
     with: { total: 750 },
   });
@@ -222,10 +222,10 @@ test("a form that was open while the prices of a day came into force does not pu
     version: seen.version ?? 0,
   } as const;
   world.now = from;
-  assert.deepEqual(world.propose(asSeen), { refused: "changed-meanwhile", with: { kind: "price", name } });
+  assert.deepEqual(world.execute(asSeen), { refused: "changed-meanwhile", with: { kind: "price", name } });
   const { version = 0 } = pricesAt(seen, world.now);
   assert.deepEqual(
-    [world.must({ ...asSeen, version }).mono, isRefusal(world.propose({ ...asSeen, version }))],
+    [world.must({ ...asSeen, version }).mono, isRefusal(world.execute({ ...asSeen, version }))],
     [500, true],
   );
 });

@@ -129,12 +129,12 @@ test("a printer refuses a job for the option that it lacks, and says which", () 
   const job = jobOf("j1", facts(3));
   arrive(world, { ...job, ticket: ticket({ outputBin: "stacker-1" }) });
   assert.equal(
-    inEnglish(world.propose({ name: "reserve", by, job: job.id, printer: hall, settler: box })),
+    inEnglish(world.execute({ name: "reserve", by, job: job.id, printer: hall, settler: box })),
     "This printer doesn't offer the output bin you chose. Change that option.",
   );
   const bound = ticket({ uncollated: true, finishing: "staple" });
   assert.match(
-    inEnglish(world.propose({ name: "change-job", by, job: job.id, ticket: bound })),
+    inEnglish(world.execute({ name: "change-job", by, job: job.id, ticket: bound })),
     /uncollated copies can't be stapled/,
   );
 });
@@ -143,7 +143,7 @@ test("a queue's defaults are options of its printers", () => {
   const world = startSchool();
   const setDefaults = (defaults: QueueDefaults) =>
     inEnglish(
-      world.propose({
+      world.execute({
         name: "set-queue",
         by,
         queue: { name: "letters" as QueueName, mode: "pull", printers: [hall], defaults },

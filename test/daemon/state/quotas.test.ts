@@ -44,7 +44,7 @@ const left = (
 };
 
 function reserve(world: World, id: string): ReservationAnswer | Refusal {
-  return world.propose({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box }) as
+  return world.execute({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box }) as
     | ReservationAnswer
     | Refusal;
 }
@@ -256,7 +256,7 @@ test("a tracked queue holds nothing back and counts all the same", () => {
   const world = school(money(1_000_000), "tracked");
   limit(world, person, { pages: 5 });
   arrive(world, jobOf("j1", facts(6), "bound"));
-  const held = world.propose({
+  const held = world.execute({
     name: "reserve",
     by: byBox,
     job: "j1" as JobId,
@@ -285,7 +285,7 @@ test("thirty people at once never print more than their department has", () => {
       department: "physics",
     });
     arrive(world, jobOf(`j${n}`, facts(7), "named", user));
-    const held = world.propose({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as
+    const held = world.execute({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as
       | ReservationAnswer
       | Refusal;
     if (!isRefusal(held)) taken += 7;

@@ -58,8 +58,8 @@ test("once: asked again it answers the same, and another amount, reason or key g
   const { world, asked } = charged();
   const first = world.must({ ...asked, amount: money(333) });
   assert.deepEqual(world.must({ ...asked, amount: money(333) }), first);
-  assert.deepEqual(world.propose(asked), refuse("command-conflict"));
-  assert.deepEqual(world.propose({ ...asked, id: "another-key" as CommandId }), refuse("job-not-possible"));
+  assert.deepEqual(world.execute(asked), refuse("command-conflict"));
+  assert.deepEqual(world.execute({ ...asked, id: "another-key" as CommandId }), refuse("job-not-possible"));
   const books = [...world.rows];
   for (const { id } of books) world.records.delete(keys.row(id));
   world.records.delete(keys.receipt(refundOf(asked.reservation)));
@@ -86,16 +86,16 @@ test("what was refused after its answer was lost can be asked for again, with an
 test("no more than was charged, to nobody else, and for no print that was not", () => {
   const { world, asked } = charged();
   const most = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
-  assert.deepEqual(world.propose({ ...asked, amount: money(1000) }), most);
+  assert.deepEqual(world.execute({ ...asked, amount: money(1000) }), most);
   assert.deepEqual(
-    world.propose({ ...asked, amount: money(-1) }),
+    world.execute({ ...asked, amount: money(-1) }),
     refuse("bad-input", { field: "amount", detail: "positive" }),
   );
   const ben = { ...most, with: { ...most.with, total: 0 } };
-  assert.deepEqual(world.propose({ ...asked, user: "u-ben" as UserId }), ben);
+  assert.deepEqual(world.execute({ ...asked, user: "u-ben" as UserId }), ben);
   const none = "none" as ReservationId;
   assert.deepEqual(
-    world.propose({ ...asked, reservation: none, id: refundOf(none) }),
+    world.execute({ ...asked, reservation: none, id: refundOf(none) }),
     refuse("job-not-possible"),
   );
 });
@@ -103,7 +103,7 @@ test("no more than was charged, to nobody else, and for no print that was not", 
 test("a charge that nothing proved is found right once, by a row that says who did; one that was proved needs no word", () => {
   const { world } = charged();
   const approve = { name: "approve-charge", by: operator, job: "j1" as JobId } as const;
-  assert.deepEqual(world.propose(approve), refuse("job-not-possible"));
+  assert.deepEqual(world.execute(approve), refuse("job-not-possible"));
   arrive(world, jobOf("j2", facts(3)));
   const { id: reservation } = world.must({
     name: "reserve",

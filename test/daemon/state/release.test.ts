@@ -32,7 +32,7 @@ const reserve = (
   shown?: number,
   by: typeof asAmelie | typeof byBox | typeof operator = asAmelie,
 ) =>
-  world.propose({
+  world.execute({
     name: "reserve",
     by,
     job: id as JobId,
@@ -68,7 +68,7 @@ test("a job that has ended does not come back, though it is told of once more: n
   const world = arrive(school(), { ...job, createdAt: school().now });
   const reservation = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) });
-  assert.ok(isRefusal(world.propose({ ...told, job: { ...job, createdAt: world.now } })));
+  assert.ok(isRefusal(world.execute({ ...told, job: { ...job, createdAt: world.now } })));
   const left = world.rows.filter(({ id }) => id.startsWith("job.j1/"));
   assert.deepEqual(
     left.map(({ id }) => id),
@@ -142,11 +142,11 @@ test("settling twice charges once; voiding after settling does nothing", () => {
   const world = arrive(school());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
-  assert.deepEqual(world.propose({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }), {
+  assert.deepEqual(world.execute({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }), {
     refused: "job-not-found",
   });
   assert.deepEqual(
-    world.propose({ name: "void", by: byBox, reservation: id, job: "j1" as JobId, reason: "late" }),
+    world.execute({ name: "void", by: byBox, reservation: id, job: "j1" as JobId, reason: "late" }),
     {
       refused: "job-not-found",
     },
@@ -234,7 +234,7 @@ test("an unclaimed job is priced for nobody and printed for nobody, until it is 
   assert.deepEqual(reserve(world, "j1", undefined, operator), { refused: "account-info-needed" });
   assert.equal(
     (
-      world.propose({ name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: " " }) as {
+      world.execute({ name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: " " }) as {
         refused: string;
       }
     ).refused,
@@ -258,7 +258,7 @@ test("an unclaimed job is priced for nobody and printed for nobody, until it is 
 test("nobody releases another's job", () => {
   const world = arrive(school());
   assert.deepEqual(
-    world.propose({
+    world.execute({
       name: "reserve",
       by: { kind: "user", name: "bob" },
       job: "j1" as JobId,
@@ -324,14 +324,14 @@ test("the same top-up sent twice is one payment; other content under its id is r
   } as const;
   assert.deepEqual(world.must(pay), { balance: 50_000 });
   assert.deepEqual(world.must(pay), { balance: 50_000 });
-  assert.deepEqual(world.propose({ ...pay, amount: money(60_000) }), { refused: "command-conflict" });
+  assert.deepEqual(world.execute({ ...pay, amount: money(60_000) }), { refused: "command-conflict" });
   assert.equal(balance(world), 50_000);
 });
 
 test("a correction cannot take what a print has set aside", () => {
   const world = arrive(school(money(1500)));
   reserve(world, "j1");
-  const refused = world.propose({
+  const refused = world.execute({
     name: "adjust",
     by: operator,
     id: "c-2" as CommandId,
@@ -355,7 +355,7 @@ test("a person who is being printed for cannot be closed; afterwards their held 
     jobs: ["j1", "j2"] as JobId[],
     reason: "left",
   } as const;
-  assert.equal((world.propose(close) as { refused: string }).refused, "still-in-use");
+  assert.equal((world.execute(close) as { refused: string }).refused, "still-in-use");
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
   world.must(close);
   assert.equal(world.get(keys.job("j2" as JobId)), undefined);

@@ -55,7 +55,7 @@ function reserve(
     settler: box,
     ...more,
   } as const;
-  return world.propose(command) as ReservationAnswer | Refusal;
+  return world.execute(command) as ReservationAnswer | Refusal;
 }
 
 const answer = (world: World, id: string, said: Partial<Command<"change-job">>): void =>

@@ -48,11 +48,11 @@ const reserve = { name: "reserve", by: asAmelie, job: j1, printer: hall, settler
 test("the box that has it says so; not the one that took it, nor of what goes on by itself", () => {
   const { world } = copied();
   world.from = spoolBox;
-  assert.deepEqual(world.propose(keep), { refused: "job-not-possible" });
+  assert.deepEqual(world.execute(keep), { refused: "job-not-possible" });
   world.from = keeper;
   world.must(keep);
   assert.equal((world.get(keys.job(j1)) as Job).copy, keeper);
-  assert.deepEqual(copied("direct").world.propose(keep), { refused: "job-not-possible" });
+  assert.deepEqual(copied("direct").world.execute(keep), { refused: "job-not-possible" });
 });
 
 for (const first of ["the copy", "the journal"] as const)

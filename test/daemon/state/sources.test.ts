@@ -136,7 +136,7 @@ test("somebody who returns takes no login that is another's by now, and an admin
 test("fields of a directory are locked, and the first directory gives a field that both have", () => {
   const world = readingBoth();
   const { user } = sync(world, sciences, "1", "amelie", { fields: { department: "Physics", name: "A" } });
-  const refused = world.propose({ name: "change-user", by, user: user.id, change: { department: "Maths" } });
+  const refused = world.execute({ name: "change-user", by, user: user.id, change: { department: "Maths" } });
   assert.ok(isRefusal(refused) && refused.refused === "field-synced");
   world.must({
     name: "change-user",
@@ -159,7 +159,7 @@ test("commands of a run that another one followed do nothing", () => {
     returning: "u-back" as UserId,
     digest: "1",
   } as const;
-  const refused = world.propose({ ...late, login: "late", fields: {}, adopts: true });
+  const refused = world.execute({ ...late, login: "late", fields: {}, adopts: true });
   assert.ok(isRefusal(refused) && refused.refused === "run-over");
   assert.deepEqual((world.get(keys.run(sciences)) as SourceRun).left, [{ at: world.now, people: 1 }]);
 });

@@ -47,7 +47,7 @@ function opened(): World {
 }
 
 const pay = (world: World, amount: number, form: "cash" | "cheque" | "card" = "cash", by = marie) =>
-  world.propose({
+  world.execute({
     name: "top-up",
     by,
     id: id(),
@@ -75,8 +75,8 @@ test("a day at the desk: float, payments of three forms, a mistake, paid in, cou
   assert.deepEqual(pay(world, 5, "card"), { balance: euros(35), receipt: "desk-3" });
   const payment = lines(world).at(-3)?.id ?? ("" as never);
   const back = { name: "take-back", by: marie, id: takenBackOf(payment), till, payment } as const;
-  assert.deepEqual(world.propose(back), { balance: euros(25), receipt: "desk-4" });
-  assert.deepEqual(world.propose(back), { balance: euros(25), receipt: "desk-4" }, "once");
+  assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" });
+  assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" }, "once");
   assert.deepEqual(state(world).held, { cash: euros(50), cheque: euros(20), card: euros(5) });
   world.must({ name: "empty-till", by: marie, id: id(), till, amounts: { ...noAmounts, cheque: euros(20) } });
   const counted = { cash: euros(49.8), cheque: money(0), card: euros(5) };
@@ -109,9 +109,9 @@ test("who did not open the till cannot use it, and after the count only an admin
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
   const payment = lines(world).find(({ till: line }) => line?.act === "paid")?.id ?? ("" as never);
   const back = { name: "take-back", id: takenBackOf(payment), till, payment } as const;
-  assert.deepEqual(world.propose({ ...back, by: marie }), { refused: "receipt-counted" });
-  assert.equal((world.propose({ ...back, by: operator }) as { refused: string }).refused, "bad-input");
-  assert.deepEqual(world.propose({ ...back, by: operator, reason: "wrong person" }), {
+  assert.deepEqual(world.execute({ ...back, by: marie }), { refused: "receipt-counted" });
+  assert.equal((world.execute({ ...back, by: operator }) as { refused: string }).refused, "bad-input");
+  assert.deepEqual(world.execute({ ...back, by: operator, reason: "wrong person" }), {
     balance: 0,
     receipt: "desk-2",
   });
@@ -122,7 +122,7 @@ test("spent credit cannot be taken back, nor paid out, and no more than the till
   pay(world, 10);
   world.must({ name: "adjust", by: operator, id: id(), user: amelie, amount: euros(-8), reason: "prints" });
   const payment = lines(world).at(-1)?.id ?? ("" as never);
-  const refused = world.propose({ name: "take-back", by: marie, id: takenBackOf(payment), till, payment });
+  const refused = world.execute({ name: "take-back", by: marie, id: takenBackOf(payment), till, payment });
   assert.equal((refused as { refused: string }).refused, "account-limit-reached");
   assert.equal(state(world).receipts, 1, "no number is used up");
   const out = {
@@ -134,7 +134,7 @@ test("spent credit cannot be taken back, nor paid out, and no more than the till
     amount: euros(2),
     reason: "leaves",
   } as const;
-  assert.deepEqual(world.propose(out), { balance: 0, receipt: "desk-2" });
+  assert.deepEqual(world.execute(out), { balance: 0, receipt: "desk-2" });
   assert.equal(booked(world), euros(58));
 });
 
@@ -153,7 +153,7 @@ test("a till that may not pay out gives nobody cash, whatever it holds", () => {
     amount: euros(2),
     reason: "leaves",
   } as const;
-  assert.deepEqual(world.propose(out), { refused: "till-keeps-cash", with: { name: till } });
+  assert.deepEqual(world.execute(out), { refused: "till-keeps-cash", with: { name: till } });
   assert.equal(booked(world), euros(50));
 });
 
@@ -205,7 +205,7 @@ test("an open till of a box that was removed goes on at another, in a new series
   pay(world, 10);
   const other = "box-2" as BoxId;
   const there = { name: "set-till", by: operator, till: { ...desk, box: other } } as const;
-  assert.equal((world.propose(there) as { refused: string }).refused, "till-open");
+  assert.equal((world.execute(there) as { refused: string }).refused, "till-open");
   world.apply(
     new Map([[keys.box(desk.box), { ...(world.get(keys.box(desk.box)) as object), removed: world.now }]]),
   );
@@ -235,7 +235,7 @@ test("a voucher is redeemed once, and never after its end", () => {
     cards: ["a", "b"].map((index) => ({ index, amount: euros(5) })),
   });
   const redeem = (voucher: string) =>
-    world.propose({ name: "redeem-voucher", by: operator, id: id(), user: amelie, voucher });
+    world.execute({ name: "redeem-voucher", by: operator, id: id(), user: amelie, voucher });
   assert.deepEqual(redeem("a"), { balance: euros(5), amount: euros(5) });
   assert.equal((redeem("a") as { refused: string }).refused, "voucher-used");
   assert.deepEqual(redeem("c"), { refused: "voucher-unknown" });

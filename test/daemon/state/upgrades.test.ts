@@ -20,13 +20,13 @@ const next = ownLevel + 1;
 const join = (world: World, id: BoxId, level = first): Outcome<"join-box"> => {
   world.must({ name: "add-join-token", by, hash: id });
   const who = { box: id, boxName: id, fingerprint: id, serial: id, addresses: [], version: "1" };
-  return world.propose({ name: "join-box", by, hash: id, ...who, level });
+  return world.execute({ name: "join-box", by, hash: id, ...who, level });
 };
 
 /** Report of that box at each start. */
 const starts = (world: World, id: BoxId, level: number): Outcome<"report-box"> => {
   world.from = id;
-  const answer = world.propose({ name: "report-box", by, box: id, level });
+  const answer = world.execute({ name: "report-box", by, box: id, level });
   world.from = box;
   return answer;
 };
@@ -41,7 +41,7 @@ function three(): World {
   return world;
 }
 
-const raise = (world: World): Outcome => world.propose({ name: "raise-level", by });
+const raise = (world: World): Outcome => world.execute({ name: "raise-level", by });
 const levelIn = (world: World): number | undefined => (world.get("/q/meta") as Meta).level;
 const lateIn = (world: World): string[] => upgradeOf([...world.scan("/q/box/")]).late.map(({ id }) => id);
 
@@ -77,7 +77,7 @@ test("code older than the level in force decides nothing, whatever it is asked",
   for (const id of [box, library, attic]) starts(world, id, next);
   raise(world);
   const before = world.revision;
-  assert.deepEqual(world.propose({ name: "add-join-token", by, hash: "x" }), { refused: "box-outdated" });
+  assert.deepEqual(world.execute({ name: "add-join-token", by, hash: "x" }), { refused: "box-outdated" });
   assert.equal(world.revision, before);
 });
 
@@ -85,10 +85,10 @@ test("what not every box knows yet is refused without harm, as is what this code
   const world = three();
   const before = world.revision;
   for (const name of ["print-on-the-moon", "toString", "__proto__"])
-    assert.deepEqual(world.propose({ name, by } as unknown as Command), { refused: "upgrade-under-way" });
+    assert.deepEqual(world.execute({ name, by } as unknown as Command), { refused: "upgrade-under-way" });
   world.records.set("/q/meta", { value: { ...(world.get("/q/meta") as Meta), level: 0 }, revision: before });
   assert.deepEqual(
-    world.propose({ name: "add-join-token", by, hash: "x" }),
+    world.execute({ name: "add-join-token", by, hash: "x" }),
     { refused: "upgrade-under-way" },
     "one of a later level",
   );
@@ -108,7 +108,7 @@ test("a box that is too old for the others neither joins nor reports", () => {
 test("after 30 days of silence an upgrade goes on without a box; back, it is waited for again", () => {
   const world = three();
   const saidAt = world.now;
-  const passOver = (): Outcome => world.propose({ name: "pass-over-box", by, box: attic });
+  const passOver = (): Outcome => world.execute({ name: "pass-over-box", by, box: attic });
   world.now = saidAt + inDrawerMs - 1;
   for (const id of [box, library]) starts(world, id, next);
   assert.deepEqual(passOver(), { refused: "box-expected", with: { name: attic, day: saidAt + inDrawerMs } });

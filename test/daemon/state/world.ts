@@ -41,7 +41,7 @@ export class World {
   }
 
   /** Decides and, unless refused, applies. */
-  propose<N extends CommandName>(command: Command<N>): Outcome<N> {
+  execute<N extends CommandName>(command: Command<N>): Outcome<N> {
     const stamp = {
       at: this.now,
       box: this.from,
@@ -66,7 +66,7 @@ export class World {
 
   /** Proposes and insists. */
   must<N extends CommandName>(command: Command<N>): Exclude<Outcome<N>, { refused: unknown }> {
-    const outcome = this.propose(command);
+    const outcome = this.execute(command);
     if (isRefusal(outcome)) throw new Error(`${command.name} refused: ${JSON.stringify(outcome)}`);
     return outcome as Exclude<Outcome<N>, { refused: unknown }>;
   }

@@ -46,12 +46,12 @@ test("a card is given and counted; an empty dispenser and one that is away are t
   t.after(() => devices.close());
   const has = (what: boolean | string) => until(`${what}`, () => told.includes(what));
   await has("ready");
-  assert.deepEqual([told[0], controls?.cents, await controls?.given()], [true, 150, 0]);
+  assert.deepEqual([told[0], controls?.cents, await controls?.countDispensed()], [true, 150, 0]);
   await controls?.give();
-  assert.equal(await controls?.given(), 1);
+  assert.equal(await controls?.countDispensed(), 1);
   await has(false);
   await controls?.give();
-  assert.equal(await controls?.given(), 1, "there was no other");
+  assert.equal(await controls?.countDispensed(), 1, "there was no other");
   await played.close();
   await has("absent");
 });

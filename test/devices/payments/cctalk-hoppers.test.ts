@@ -14,9 +14,9 @@ const started = (hopper: HopperProfile, options: object = {}): Promise<CoinDesk>
 async function give(desk: CoinDesk, coins: number): Promise<number> {
   const [hopper] = desk.controls?.hoppers ?? [];
   assert.ok(hopper?.canGive, desk.fault);
-  const before = (await desk.finish(hopper.given())) ?? 0;
+  const before = (await desk.finish(hopper.countDispensed())) ?? 0;
   await desk.finish(hopper.give(coins));
-  return ((await desk.finish(hopper.given())) ?? 0) - before;
+  return ((await desk.finish(hopper.countDispensed())) ?? 0) - before;
 }
 
 const canGive = (desk: CoinDesk): boolean => desk.controls?.hoppers.some((hopper) => hopper.canGive) === true;
@@ -75,7 +75,7 @@ test("a hopper that runs empty stays empty over the box's restart, until it is r
   assert.equal(await give(desk, 5), 2);
   assert.deepEqual([desk.fault, canGive(desk)], ["hopper-empty", false]);
   await desk.start();
-  assert.deepEqual([desk.fault, await desk.finish(desk.controls?.hoppers[0]?.given())], ["hopper-empty", 2]);
+  assert.deepEqual([desk.fault, await desk.finish(desk.controls?.hoppers[0]?.countDispensed())], ["hopper-empty", 2]);
   desk.machine.hopper.coins = 20;
   desk.powerCycle();
   await desk.pass(7_000);

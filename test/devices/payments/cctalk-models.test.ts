@@ -31,7 +31,7 @@ for (const [name, acceptor] of profiles) {
       const desk = await new CoinDesk({ acceptor }, {}).start();
       await desk.admit(true);
       if (coinsBefore > 0) await desk.drop(50);
-      await desk.die();
+      await desk.kill();
       assert.ok(desk.machine.insert(200));
       desk.powerCycle();
       await desk.start();

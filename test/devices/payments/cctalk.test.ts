@@ -27,7 +27,7 @@ test("coins that fell in while the box was dead are found when it starts again",
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);
-  await desk.die();
+  await desk.kill();
   assert.equal(desk.machine.insert(200), true, "the acceptor listens for a second longer");
   await desk.pass(2_000);
   assert.equal(desk.machine.insert(200), false);
@@ -41,7 +41,7 @@ test("of coins followed by more events than the acceptor remembers, only the for
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);
-  await desk.die();
+  await desk.kill();
   for (const cents of [200, 100, 50]) {
     assert.equal(desk.machine.insert(cents), true);
     await desk.pass(310);

@@ -25,7 +25,7 @@ export class CoinDesk {
   }
 
   async start(): Promise<this> {
-    await this.die();
+    await this.kill();
     this.controls = undefined;
     const opened = openCctalk({
       port: {
@@ -61,7 +61,7 @@ export class CoinDesk {
   }
 
   /** kill −9: nothing more is written or asked. */
-  die(): Promise<void> {
+  kill(): Promise<void> {
     return this.#close();
   }
 

@@ -63,8 +63,8 @@ test("two readers at one box report their own cards, once each; a phone and a ca
   pcscd.present(cards.hidProx(123, 45_678), 1);
   pcscd.present(cards.phone("A1B2C3"), 1, 1);
   await until(() => told.cards.length + told.dropped.length === 4);
-  const looks = lying.looks();
-  await until(() => lying.looks() >= looks + 3);
+  const looks = lying.countPresenceChecks();
+  await until(() => lying.countPresenceChecks() >= looks + 3);
   assert.deepEqual(told.cards.toSorted(), [
     ["hall", "04A1B2C3"],
     ["library", "7BB26E"],

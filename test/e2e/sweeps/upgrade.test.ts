@@ -16,13 +16,13 @@ test("boxes of two versions share a ledger; what is new begins with the last of 
 }, async () => {
   await using next = await nextVersion();
   await using site = await Site.start({ boxes: 2, links: proxyLinks() });
-  await site.gather(1);
-  await site.surely(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
+  await site.formCluster(1);
+  await site.sendWithRetries(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
   // The observer first: the old version decides for the new one.
   for (const i of [1, 0]) {
     await site.stop(i);
-    await site.again(i, next.program);
-    await site.whole();
+    await site.restart(i, next.program);
+    await site.waitUntilConnected();
     if (i === 1) assert.deepEqual(await mixture(site, i, next), []);
   }
   await until(async () => (await site.view(1))?.level === next.level, "what is new begins");

@@ -32,7 +32,7 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
   await using next = await nextVersion();
   await using site = await Site.start({ boxes, links: proxyLinks() });
   const history = new History();
-  await site.gather(boxes);
+  await site.formCluster(boxes);
   await furnish(site, history);
   for (const login of people)
     await move(site, history, { kind: "top-up", login, amount: enough, id: `enough-for-${login}` }, [[0]]);
@@ -47,9 +47,9 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
       say(`${name} is upgraded to ${next.version}`);
       await absences.during(i, async () => {
         await site.stop(i);
-        await site.again(i, next.program);
+        await site.restart(i, next.program);
       });
-      await site.whole();
+      await site.waitUntilConnected();
       if (nth === boxes - 1) break;
       wrong.push(...(await mixture(site, i, next)));
       await systemClock.sleep(mixedMs / (boxes - 1));
@@ -71,7 +71,7 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
 
 /** The leading voter goes in the middle: before it the old version decides for the new one, after it perhaps the new one for the old. */
 async function inOrder(site: Site): Promise<number[]> {
-  const decides = (await site.deciding()) ?? 0;
+  const decides = (await site.findLeader()) ?? 0;
   const others = [...site.stations.keys()].filter((i) => i !== decides);
   return [...others.slice(0, 1), decides, ...others.slice(1)];
 }

@@ -5,7 +5,7 @@ import { printerName } from "../workload.ts";
 import type { NextVersion } from "./newer.ts";
 
 const place = (site: Site, i: number, where: string) =>
-  site.ask(i, "PUT", `places/${printerName}`, { body: { place: where } });
+  site.sendRequest(i, "PUT", `places/${printerName}`, { body: { place: where } });
 
 /** Checks that new features are refused, and that the awaited boxes are shown. */
 export async function mixture(site: Site, upgraded: number, { version }: NextVersion): Promise<string[]> {
@@ -34,7 +34,7 @@ export async function begun(site: Site): Promise<string[]> {
   if (fate !== "done") return [`a new command should be done once all can; it was ${fate} (${code})`];
   const read = site.stations.map((_, i) =>
     until(
-      async () => (await site.ask(i, "GET", `places/${printerName}`)).body?.["place"] === "by the stairs",
+      async () => (await site.sendRequest(i, "GET", `places/${printerName}`)).body?.["place"] === "by the stairs",
       "the new field is there",
     ),
   );
@@ -45,8 +45,8 @@ export async function begun(site: Site): Promise<string[]> {
 /** The old version does not touch what the new one wrote. */
 export async function noWayBack(site: Site, { program }: NextVersion): Promise<string[]> {
   await site.stop(0);
-  const said = await site.again(0).then(() => "it starts", String);
-  if (site.at(0).box === undefined) await site.again(0, program);
+  const said = await site.restart(0).then(() => "it starts", String);
+  if (site.at(0).box === undefined) await site.restart(0, program);
   return /written by a newer version/.test(said)
     ? []
     : [`the former version should refuse the ledger with a sentence; ${said}`];

@@ -155,7 +155,7 @@ export class VisitWorkload {
     while (systemClock.monotonic() < until) {
       if (this.#isPrinted(title)) return undefined;
       if (!this.#site.at(at).box) return "the box is not there";
-      const { fate, code, body } = await this.#site.ask(at, "GET", "jobs?held=true");
+      const { fate, code, body } = await this.#site.sendRequest(at, "GET", "jobs?held=true");
       const job = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).find(
         (one) => one.title === title && one.price !== undefined,
       );
@@ -175,7 +175,7 @@ export class VisitWorkload {
   async #release({ id, title }: WaitingJob, at: number): Promise<string | undefined> {
     const beganAt = systemClock.monotonic();
     const key = `act-${++this.#next}-of-rig`;
-    const { fate, code } = await this.#site.ask(at, "POST", `jobs/${id}/release`, {
+    const { fate, code } = await this.#site.sendRequest(at, "POST", `jobs/${id}/release`, {
       once: key,
       body: { printer: printerName },
     });
@@ -194,7 +194,7 @@ export class VisitWorkload {
   async #isPrintedOrHeld({ id, title }: WaitingJob, at: number, until: number): Promise<boolean> {
     while (systemClock.monotonic() < until) {
       if (this.#isPrinted(title)) return true;
-      const { fate, body } = await this.#site.ask(at, "GET", `jobs/${id}`);
+      const { fate, body } = await this.#site.sendRequest(at, "GET", `jobs/${id}`);
       if (fate !== "done" || body?.["state"] === "pending-held") return true;
       await systemClock.sleep(lookEveryMs);
     }

@@ -172,7 +172,7 @@ export class Branch {
   }
 
   /** Answers the reply to a command, or undefined where it is unknown, or the box crashed. */
-  async ask(command: Command, shown?: string): Promise<Outcome | undefined> {
+  async sendCommand(command: Command, shown?: string): Promise<Outcome | undefined> {
     const { offline, life } = this;
     if (!offline) return undefined;
     try {
@@ -209,14 +209,14 @@ export class Branch {
   async keepCopies(): Promise<void> {
     const by = { kind: "box", name: this.box } as const;
     for (const { id, spoolBox } of this.#jobs())
-      if (spoolBox !== this.box) await this.ask({ name: "keep-copy", by, job: id });
+      if (spoolBox !== this.box) await this.sendCommand({ name: "keep-copy", by, job: id });
   }
 
   async accept(user: UserId, sides: number): Promise<JobId> {
     const id = `${this.#name}-j${this.#serial++}` as JobId;
     const job = newJob({ id, user, sides, box: this.box, at: this.#town.time.now });
-    await this.ask({ name: "accept-job", by: { kind: "box", name: this.box }, job });
-    this.offline?.presence(user);
+    await this.sendCommand({ name: "accept-job", by: { kind: "box", name: this.box }, job });
+    this.offline?.notePresence(user);
     return job.id;
   }
 
@@ -230,12 +230,12 @@ export class Branch {
       amount: money(amount),
       reason: "cash",
     } as const;
-    const outcome = await this.ask(payment, desk);
+    const outcome = await this.sendCommand(payment, desk);
     if (outcome !== undefined) wallets.paid(id, isRefusal(outcome) ? "refused" : "paid");
   }
 
   async cancel(job: Job): Promise<void> {
-    await this.ask({
+    await this.sendCommand({
       name: "cancel-job",
       by: { kind: "operator", name: desk },
       job: job.id,
@@ -250,7 +250,7 @@ export class Branch {
     const by = { kind: "user", name: (sender.user ?? "").slice(2) } as const;
     while (this.#deciding.has(job.id)) await clockOf(this.#town.time, life).sleep(100);
     this.#deciding.add(job.id);
-    const outcome = await this.ask({ name: "reserve", by, job: job.id, printer: hall, settler: this.box });
+    const outcome = await this.sendCommand({ name: "reserve", by, job: job.id, printer: hall, settler: this.box });
     const reserved =
       outcome !== undefined && !isRefusal(outcome) ? (outcome as ReservationAnswer) : undefined;
     const isHere = reserved !== undefined && (await this.#shows(reserved.id));
@@ -313,7 +313,7 @@ export class Branch {
         : { name: "settle", by, reservation: id, evidence };
     let outcome: Outcome | undefined;
     while (life.alive && outcome === undefined) {
-      outcome = await this.ask(command);
+      outcome = await this.sendCommand(command);
       if (outcome === undefined) await clockOf(time, life).sleep(againMs);
     }
     if (!life.alive) return;

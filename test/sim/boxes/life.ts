@@ -72,7 +72,7 @@ export class TownLife {
     for (let i = 0; i < (this.#options.deeds ?? 40) && this.#violations.length === 0; i++) {
       this.#deed();
       await this.#time.pass(this.#chance.below(2_500));
-      this.#check(wallets.always(cluster.durable, this.#copied));
+      this.#check(wallets.checkInvariants(cluster.durable, this.#copied));
     }
     await this.#heal();
     return {
@@ -131,7 +131,7 @@ export class TownLife {
     else if (which < 0.37) void branch.keepCopies();
     else if (which < 0.7) this.#release(branch);
     else if (which < 0.73) this.#cancel(branch);
-    else if (which < 0.77) branch.offline?.presence(user);
+    else if (which < 0.77) branch.offline?.notePresence(user);
     else if (which < 0.87) {
       branch.link.up = !branch.link.up;
       this.#cuts += branch.link.up ? 0 : 1;

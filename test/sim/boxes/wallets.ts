@@ -72,7 +72,7 @@ export class Wallets {
   }
 
   /** At every moment, cut or not. `copied`: a disk was copied, and so may spend what was set aside a second time. */
-  *always(durable: DurableKeys, copied: boolean): Generator<string> {
+  *checkInvariants(durable: DurableKeys, copied: boolean): Generator<string> {
     yield* this.mistakes;
     yield* breaches(wholeOf(durable));
     for (const user of copied ? [] : people) {
@@ -86,7 +86,7 @@ export class Wallets {
   }
 
   *atRest(durable: DurableKeys, copied: boolean): Generator<string> {
-    yield* this.always(durable, copied);
+    yield* this.checkInvariants(durable, copied);
     const rows = [...recordsUnder(durable, "/k/row/")].map(({ value }) => value as Row);
     for (const { key } of recordsUnder(durable, "/q/reservation/")) yield `${key} is still open`;
     for (const [id, { fate }] of this.#payments) {

@@ -158,7 +158,7 @@ export class SiteBox {
     };
     const wasCutOff = !this.isLinked;
     site.auditor.observe({ kind: "request", ...request });
-    const outcome = await this.request(({ accounting }) => accounting.propose(command));
+    const outcome = await this.request(({ accounting }) => accounting.execute(command));
     const isCutOff = wasCutOff || (this.run?.offline.cutOff ?? true);
     if (outcome === undefined) site.events.count("command of unknown outcome");
     else site.auditor.observe({ kind: "answer", ...request, outcome, isCutOff, isQuiet: site.isQuiet });
@@ -166,8 +166,8 @@ export class SiteBox {
   }
 
   /** Offers the box the chance to borrow credit and pages for a user who stands at it. */
-  greet(user: UserId): void {
-    this.run?.offline.presence(user);
+  announcePresence(user: UserId): void {
+    this.run?.offline.notePresence(user);
   }
 
   /** Stands at each write of the disk. */

@@ -139,7 +139,7 @@ export class MoneyLife {
     await this.#settle();
     await this.#finish(() => runUpkeep(site));
     await this.#settle();
-    if (site.boxes.every((box) => box.isLinked)) site.auditor.audit((query) => site.office.ask(query));
+    if (site.boxes.every((box) => box.isLinked)) site.auditor.audit((query) => site.office.query(query));
   }
 
   /** Goes to eight in the morning, some days later. */

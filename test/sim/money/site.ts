@@ -87,7 +87,7 @@ export class Site implements PaymentWorld {
 
   /** Sends a command from the office. */
   execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N> | undefined> {
-    return this.atOffice((office) => office.propose(command));
+    return this.atOffice((office) => office.execute(command));
   }
 
   #publish(changes: RevisionChanges): void {

@@ -13,10 +13,10 @@ export async function runUpkeep(site: Site): Promise<void> {
   const [main] = boxes;
   for (const box of boxes) await box.request(({ payments }) => payments.workOff());
   await site.atOffice(() => closeEnded({ accounting: office, box: main.id, log: { info: () => {} } }));
-  const { users } = office.ask({ name: "due-grants", limit: 100 });
+  const { users } = office.query({ name: "due-grants", limit: 100 });
   if (users.length > 0) await site.execute({ name: "book-grants", by: boxActor(main), users });
   for (const box of boxes)
-    for (const { till, state } of box.run?.accounting.ask({ name: "tills" }) ?? [])
+    for (const { till, state } of box.run?.accounting.query({ name: "tills" }) ?? [])
       if (till.box === box.id && state && isPeriodOver(state, till, site.now))
         await box.execute({ name: "close-till-periods", by: boxActor(box), till: till.name });
   await office.trimRows(office.rows(Number.POSITIVE_INFINITY));
@@ -30,7 +30,7 @@ export async function runUpkeep(site: Site): Promise<void> {
 /** Voids the reservations of a box for which nothing was sent, and cancels the documents that still wait there. */
 export async function clearJobs(box: SiteBox): Promise<void> {
   const jobs = () =>
-    box.run?.accounting.ask({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];
+    box.run?.accounting.query({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];
   for (const { id: job, reservation } of jobs())
     if (reservation !== undefined)
       await box.execute({ name: "void", by: boxActor(box), reservation, job, reason: "nothing was sent" });

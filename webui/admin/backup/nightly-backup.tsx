@@ -47,7 +47,7 @@ export function NightlyBackup() {
           {say("backup.nightly.key.why")}
         </Alert>
       )}
-      {data && <Plan key={data.version} backup={data} drawn={setKey} />}
+      {data && <Plan key={data.version} backup={data} onKeyGenerated={setKey} />}
     </Section>
   );
 }
@@ -96,10 +96,10 @@ function Progress({ backup: { plan, running, last, failure } }: { readonly backu
 
 interface PlanProps {
   readonly backup: NightlyBackupView;
-  readonly drawn: (key: string | undefined) => void;
+  readonly onKeyGenerated: (key: string | undefined) => void;
 }
 
-function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
+function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: PlanProps) {
   const { say } = useWords();
   const [at, setAt] = useState(plan?.at ?? "02:00");
   const [folder, setFolder] = useState(plan?.folder ?? "");

@@ -15,7 +15,7 @@ export const nightlyBackupHandlers: Handlers<typeof nightlyBackupRoutes, BackupC
   },
 
   "DELETE /api/v1/nightly-backup": ({ accounting }, { by }) =>
-    accounting.propose({ name: "remove-nightly-backup", by }),
+    accounting.execute({ name: "remove-nightly-backup", by }),
 
   "POST /api/v1/nightly-backup/run": async (deps, { language }) =>
     (await deps.nightlyBackups.run()) ?? viewOf(deps, language),

@@ -7,14 +7,14 @@ import type { BackupContext } from "../service.ts";
 
 export const restoreHandlers: Handlers<typeof restoreRoutes, BackupContext> = {
   "GET /api/v1/restore": async ({ restores }) => {
-    const brought = await restores.brought();
+    const brought = await restores.findUploaded();
     return {
       ...defined({ brought, failure: restores.failure }),
     };
   },
 
   "POST /api/v1/restore": async ({ restores, log }, { document, passphrase, by }) => {
-    const taken = await restores.take(document, passphrase);
+    const taken = await restores.upload(document, passphrase);
     if (isRefusal(taken))
       log.warn("a backup that was brought cannot be restored", {
         by: by.name,

@@ -91,7 +91,7 @@ export async function prepare<Store extends RestoredStore>(
     };
   } catch (error) {
     const full = (error as NodeJS.ErrnoException).code === "ENOSPC" || isFault(error, "disk-full");
-    throw full ? error : await backup.explained(error);
+    throw full ? error : await backup.explainError(error);
   } finally {
     await backup.close();
   }

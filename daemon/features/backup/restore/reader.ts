@@ -93,7 +93,7 @@ export class BackupReader {
   }
 
   /** Explains an error: a file that lacks its end was cut off, which its owner can mend. */
-  async explained(error: unknown): Promise<UnusableBackup> {
+  async explainError(error: unknown): Promise<UnusableBackup> {
     // A sealed file reports itself where it was cut off.
     if (error instanceof UnusableBackup && (this.#sealed || error.flaw !== "backup-damaged")) return error;
     if (this.#sealed) return this.#damagedBy(error);

@@ -87,12 +87,12 @@ const ofItsSeal: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphr
 
 /** Records a restore in the restored ledger: the one that recorded its request is not in force any more. */
 export async function recordRestore(
-  accounting: Pick<Accounting, "propose">,
+  accounting: Pick<Accounting, "execute">,
   { id, by, madeAt, rowsLost }: RestoreRequest,
   log: Pick<Log, "warn">,
 ): Promise<void> {
   const made = madeAt === undefined ? "" : `${formatDate("en", madeAt, "UTC")} UTC`;
-  await accounting.propose({ name: "record-restore", id: `restore.${id}` as CommandId, by, made, rowsLost });
+  await accounting.execute({ name: "record-restore", id: `restore.${id}` as CommandId, by, made, rowsLost });
   log.warn("a backup was restored", { by: by.name, made, rowsLost });
 }
 

@@ -17,7 +17,7 @@ const learntAtOnce = 1_000;
 /** All users, some at a time, whatever the caller's scope. */
 export async function* everyUser({ accounting, clock }: Core): AsyncIterable<readonly User[]> {
   for (let after: UserId | undefined; ; await clock.sleep(0)) {
-    const users = accounting.ask({ name: "users-after", limit: learntAtOnce, ...defined({ after }) });
+    const users = accounting.query({ name: "users-after", limit: learntAtOnce, ...defined({ after }) });
     yield users;
     after = users.at(-1)?.id;
     if (users.length < learntAtOnce) return;
@@ -26,8 +26,8 @@ export async function* everyUser({ accounting, clock }: Core): AsyncIterable<rea
 
 /** Says whether a user may copy there, and the caller may see them. */
 const mayCopy = ({ accounting }: Core, copier: Copier, { id }: User): boolean =>
-  accounting.ask({ name: "user", id }) !== undefined &&
-  accounting.ask({ name: "copier-terms", copier: copier.name, user: id })?.functions.includes("copy") ===
+  accounting.query({ name: "user", id }) !== undefined &&
+  accounting.query({ name: "copier-terms", copier: copier.name, user: id })?.functions.includes("copy") ===
     true;
 
 type CodedUser = CodedPerson & { readonly user: UserId };

@@ -26,12 +26,12 @@ async function learnFromFile(
   const trial = { at: clock.now(), made: 0, counted: 0 };
   const saved = copier.trial
     ? copier
-    : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
+    : await accounting.execute({ name: "set-copier", by, copier: { name, trial } });
   const found = { features: featuresOf(rows[0]?.counts ?? {}) };
   if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
   // The file's pages are booked whether this succeeds or not. The next file reports the counters again.
   await accounting
-    .propose({
+    .execute({
       name: "report-copier",
       by: { kind: "box", name: box },
       copier: name,

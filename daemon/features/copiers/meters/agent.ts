@@ -35,14 +35,14 @@ export class CopierAgent {
   }
 
   /** Forgets what the machine has: after a restart its rows may have other indexes. */
-  forget(): void {
+  clearCache(): void {
     this.#tables.clear();
     this.#present.clear();
   }
 
   /** Runs one look over one line: each new line takes over a second to find that an agent speaks only version 1. */
   look<T>(signal: AbortSignal, act: (look: AgentLook) => Promise<T>): Promise<T> {
-    return SnmpLine.to(this.#address, this.#deps, signal, (line) =>
+    return SnmpLine.withConnection(this.#address, this.#deps, signal, (line) =>
       act({
         rows: (columns) => {
           const table = this.#tables.get(columns.join()) ?? emptyTable();

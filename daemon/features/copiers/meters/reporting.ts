@@ -14,7 +14,7 @@ import type { CopierMeter } from "./contract.ts";
 
 interface ReportingParts {
   readonly copier: Copier;
-  readonly accounting: Pick<Accounting, "propose">;
+  readonly accounting: Pick<Accounting, "execute">;
   readonly by: Actor;
   readonly proposeMaker: (signal: AbortSignal) => Promise<Maker>;
   readonly clock: Clock;
@@ -43,7 +43,7 @@ export function reportingMeter(
       makerNamed(copier.profile) === standard ? await proposeMaker(clock.timeout(proposalMs)) : standard;
     const found: FoundCounters = best === standard ? seen : { ...seen, betterProfile: best.name };
     if (reported !== undefined || JSON.stringify(found) !== JSON.stringify(copier.found)) {
-      const outcome = await accounting.propose({
+      const outcome = await accounting.execute({
         name: "report-copier",
         by,
         copier: copier.name,

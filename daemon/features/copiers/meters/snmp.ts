@@ -22,7 +22,7 @@ export function snmpMeter(address: string, maker: Maker, deps: SnmpDeps, ignoreS
       const { scan: _ignored, ...withoutScans } = counts;
       return ignoreScans ? withoutScans : counts;
     }
-    agent.forget();
+    agent.clearCache();
     throw new Fault("printer-failed", `no counters of ${maker.title} at ${address}`, { retry: "later" });
   };
   return {
@@ -33,7 +33,7 @@ export function snmpMeter(address: string, maker: Maker, deps: SnmpDeps, ignoreS
     },
     read: (signal) =>
       agent.look(signal, read).catch((error: unknown) => {
-        if (current) agent.forget();
+        if (current) agent.clearCache();
         current = undefined;
         throw error;
       }),

@@ -10,9 +10,9 @@ const maxListed = 1_000;
 
 export const debtHandlers: Handlers<typeof debtRoutes> = {
   "GET /api/v1/debts": ({ accounting }, { query }) => {
-    const { debtors, count, total } = accounting.ask({ name: "debtors", all: query.all, limit: maxListed });
+    const { debtors, count, total } = accounting.query({ name: "debtors", all: query.all, limit: maxListed });
     const people = debtors.flatMap(({ id, standing, amount, department }): DebtorView[] => {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       return user
         ? [
             {
@@ -39,7 +39,7 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
     handle: async (deps, { body: { people, how, reason }, by, id, language }) => {
       const { count, ...result } = await bookForEach(deps, { id, people, language }, (booking) =>
-        deps.accounting.propose({ name: "settle-debt", by, ...booking, how, reason }),
+        deps.accounting.execute({ name: "settle-debt", by, ...booking, how, reason }),
       );
       return { settled: count, ...result };
     },

@@ -18,7 +18,7 @@ export const grantHandlers: Handlers<typeof grantRoutes> = {
       withUser(deps, params.login, (user) => {
         const { amount, until, reason } = body;
         const next = dayAfter("day", until);
-        return deps.accounting.propose({
+        return deps.accounting.execute({
           name: "grant-credit",
           by,
           id,
@@ -31,14 +31,14 @@ export const grantHandlers: Handlers<typeof grantRoutes> = {
       }),
   },
 
-  "GET /api/v1/grants": (deps) => plansView(deps, deps.accounting.ask({ name: "grant-plans" })),
+  "GET /api/v1/grants": (deps) => plansView(deps, deps.accounting.query({ name: "grant-plans" })),
 
   "PUT /api/v1/grants/{group}": {
     measure: (deps, { params, body }) => raising(deps, params.group, body),
     handle: async (deps, { params, body, by }) => {
       const { amount, span, adds } = body;
       const plan = { amount, span, zone: deps.zone, ...(adds ? { adds } : {}) };
-      const outcome = await deps.accounting.propose({
+      const outcome = await deps.accounting.execute({
         name: "set-grant-plan",
         by,
         group: params.group,
@@ -49,9 +49,9 @@ export const grantHandlers: Handlers<typeof grantRoutes> = {
   },
 
   "DELETE /api/v1/grants/{group}": async (deps, { params: { group }, by }) => {
-    if (!Object.hasOwn(deps.accounting.ask({ name: "grant-plans" }), plain(group)))
+    if (!Object.hasOwn(deps.accounting.query({ name: "grant-plans" }), plain(group)))
       return refuse("no-such-thing", { kind: "group", name: group });
-    const outcome = await deps.accounting.propose({ name: "set-grant-plan", by, group });
+    const outcome = await deps.accounting.execute({ name: "set-grant-plan", by, group });
     return isRefusal(outcome) ? outcome : { done: true };
   },
 };

@@ -12,7 +12,7 @@ export const payOutHandlers: Handlers<typeof payOutRoutes> = {
     amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
     handle: async (deps, { body: { people, reference }, by, id, language }) => {
       const { count, ...result } = await bookForEach(deps, { id, people, language }, (booking) =>
-        deps.accounting.propose({ name: "pay-out", by, ...booking, reason: reference }),
+        deps.accounting.execute({ name: "pay-out", by, ...booking, reason: reference }),
       );
       return { paid: count, ...result };
     },

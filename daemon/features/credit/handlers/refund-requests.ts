@@ -7,7 +7,7 @@ import type { Handlers } from "../../../http/handler.ts";
 export const refundRequestHandlers: Handlers<typeof refundRequestRoutes> = {
   "GET /api/v1/me/refund-requests": (deps, { me }) => ({
     requests: deps.accounting
-      .ask({ name: "refund-requests" })
+      .query({ name: "refund-requests" })
       .filter(({ user }) => user === me.id)
       .map((request) => myView(deps, request)),
   }),
@@ -19,7 +19,7 @@ export const refundRequestHandlers: Handlers<typeof refundRequestRoutes> = {
 
   "GET /api/v1/refund-requests": (deps) => ({
     requests: deps.accounting
-      .ask({ name: "refund-requests" })
+      .query({ name: "refund-requests" })
       .flatMap((request) => requestView(deps, request) ?? []),
   }),
 

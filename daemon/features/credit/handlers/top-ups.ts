@@ -10,7 +10,7 @@ export const topUpHandlers: Handlers<typeof topUpRoutes> = {
     amount: (_, { body }) => body.amount,
     handle: (deps, { params, body, by, id }) =>
       withUser(deps, params.login, (user) =>
-        deps.accounting.propose({
+        deps.accounting.execute({
           name: "top-up",
           by,
           id,
@@ -26,7 +26,7 @@ export const topUpHandlers: Handlers<typeof topUpRoutes> = {
     amount: (_, { body }) => body.amount,
     handle: (deps, { params, body, by, id }) =>
       withAnybody(deps, params.login, (user) =>
-        deps.accounting.propose({
+        deps.accounting.execute({
           name: "adjust",
           by,
           id,

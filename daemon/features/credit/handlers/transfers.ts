@@ -6,10 +6,10 @@ import type { transferRoutes } from "../routes/transfers.ts";
 export const transferHandlers: Handlers<typeof transferRoutes> = {
   "POST /api/v1/me/transfers": async ({ accounting }, { me, body, by, id }) => {
     // Only the exact login: no user's name is looked up here.
-    const to = accounting.ask({ name: "user-by-login", login: body.to });
+    const to = accounting.query({ name: "user-by-login", login: body.to });
     if (!to) return noSuchUser(body.to);
     const reason = `${me.login} → ${to.login}`;
-    return accounting.propose({
+    return accounting.execute({
       name: "transfer",
       by,
       id,
@@ -20,8 +20,8 @@ export const transferHandlers: Handlers<typeof transferRoutes> = {
     });
   },
 
-  "GET /api/v1/transfers": ({ accounting }) => ({ open: accounting.ask({ name: "transfers" }) }),
+  "GET /api/v1/transfers": ({ accounting }) => ({ open: accounting.query({ name: "transfers" }) }),
 
   "PUT /api/v1/transfers": ({ accounting }, { body: { open }, by }) =>
-    accounting.propose({ name: "set-transfers", by, open }),
+    accounting.execute({ name: "set-transfers", by, open }),
 };

@@ -17,12 +17,12 @@ import { listedCredit } from "../sources/listed-credit.ts";
 
 export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> = {
   "GET /api/v1/sources": (deps, { language }) => ({
-    sources: deps.accounting.ask({ name: "sources" }).map((source) => sourceView(deps, source, language)),
+    sources: deps.accounting.query({ name: "sources" }).map((source) => sourceView(deps, source, language)),
     presets: directoryPresets.map((name) => ({ name, ...presetValues[name] })),
   }),
 
   "GET /api/v1/sources/{source}": (deps, { params, language }) => {
-    const source = deps.accounting.ask({ name: "source", source: params.source });
+    const source = deps.accounting.query({ name: "source", source: params.source });
     if (!source) return unknown(params.source);
     return {
       source: sourceView(deps, source, language),
@@ -33,12 +33,12 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
   "PUT /api/v1/sources/{source}": {
     measure: (deps, { params, body }) => body.list && listedCredit(deps, params.source, body.list),
     handle: async (deps, { params, body, by, language }) => {
-      const before = deps.accounting.ask({ name: "source", source: params.source });
+      const before = deps.accounting.query({ name: "source", source: params.source });
       const { directory, list, password, version, ...rest } = body;
       const options = directory ?? (list && { box: deps.box, ...list });
       const kind = directory ? "directory" : list ? "list" : before?.kind;
       if (kind === undefined || (directory && list)) return refuse("bad-input", { field: "directory" });
-      const set = await deps.accounting.propose({
+      const set = await deps.accounting.execute({
         name: "set-source",
         by,
         source: {
@@ -55,15 +55,15 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
   },
 
   "DELETE /api/v1/sources/{source}": async (deps, { params, by }) => {
-    const source = deps.accounting.ask({ name: "source", source: params.source });
+    const source = deps.accounting.query({ name: "source", source: params.source });
     return source
-      ? deps.accounting.propose({ name: "remove-source", by, source: source.name })
+      ? deps.accounting.execute({ name: "remove-source", by, source: source.name })
       : unknown(params.source);
   },
 
   "POST /api/v1/sources/trial": async (deps, { body, language }) => {
     const { directory, password, source = "" } = body;
-    const kept = deps.accounting.ask({ name: "source", source: source as SourceName })?.secret;
+    const kept = deps.accounting.query({ name: "source", source: source as SourceName })?.secret;
     const tried = await deps.sources.try(
       directory,
       password ?? (kept === undefined ? undefined : deps.secrets.unseal(kept)),
@@ -76,20 +76,20 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
   },
 
   "POST /api/v1/sources/{source}/preview": async (deps, { params, language }) => {
-    const source = deps.accounting.ask({ name: "source", source: params.source });
+    const source = deps.accounting.query({ name: "source", source: params.source });
     if (!source) return unknown(params.source);
     return runPreviewView(await deps.sources.preview(source), language);
   },
 
   "POST /api/v1/sources/{source}/runs": async (deps, { params, body, by, language }) => {
     const begun = await deps.sources.run(params.source, { by, ...body });
-    const source = deps.accounting.ask({ name: "source", source: params.source });
+    const source = deps.accounting.query({ name: "source", source: params.source });
     return isRefusal(begun) ? begun : source ? sourceView(deps, source, language) : unknown(params.source);
   },
 
   "POST /api/v1/sources/{source}/file": {
     measure: (deps, { params: { source }, document }) => {
-      const options = listOptions.safeParse(deps.accounting.ask({ name: "source", source })?.options).data;
+      const options = listOptions.safeParse(deps.accounting.query({ name: "source", source })?.options).data;
       return listedCredit(deps, source, options ?? { file: source }, document);
     },
     handle: async (deps, { params, by, document, language }) => {

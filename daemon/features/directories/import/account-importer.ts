@@ -24,7 +24,7 @@ import { ignoredColumns } from "../../../runtime/sheets/table.ts";
 import { together } from "./together.ts";
 
 export interface AccountImporterDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly clock: Clock;
   readonly random: Random;
   readonly records: ImportRecords;
@@ -99,15 +99,15 @@ export class AccountImporter {
     await records.during(id, { added: [], changed, cards: [], units }, async () => {
       await together(steps, async ({ row, kind, name, isNew, quota, title, comment, closed }) => {
         const unit = { kind, name, ...defined({ title, comment }), ...(closed ? { closed } : {}) };
-        const made = isNew ? await accounting.propose({ name: "set-unit", by, unit }) : undefined;
+        const made = isNew ? await accounting.execute({ name: "set-unit", by, unit }) : undefined;
         const limited =
           quota && !isRefusal(made)
-            ? await accounting.propose({ name: "set-quota", by, quota: quota.after })
+            ? await accounting.execute({ name: "set-quota", by, quota: quota.after })
             : undefined;
         if (isRefusal(made) || isRefusal(limited)) refused.push({ row, why: "not-now", what: name });
       });
       await together(plan.members, async ({ row, login, user, after }) => {
-        const joined = await accounting.propose({ name: "change-user", by, user, change: after });
+        const joined = await accounting.execute({ name: "change-user", by, user, change: after });
         if (isRefusal(joined)) refused.push({ row, why: "not-now", what: login });
       });
     });
@@ -124,15 +124,15 @@ export class AccountImporter {
     const list = accountListOf(rows, this.#deps.currency, fields);
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
-    for (const quota of accounting.ask({ name: "quotas" }))
+    for (const quota of accounting.query({ name: "quotas" }))
       if (quota.owner.kind === kind) quotas.set(quota.owner.name, quota);
     const plan = planAccounts(list, {
       kind,
       span,
       zone,
       quotas,
-      units: accounting.ask({ name: "units", kind }),
-      byLogin: (login) => accounting.ask({ name: "user-by-login", login }),
+      units: accounting.query({ name: "units", kind }),
+      byLogin: (login) => accounting.query({ name: "user-by-login", login }),
       everybody: list.accounts.some(({ groups, isForAll }) => isForAll || groups.length > 0)
         ? await this.#everybody()
         : [],
@@ -143,7 +143,7 @@ export class AccountImporter {
   async #everybody(): Promise<readonly User[]> {
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
-      const users = this.#deps.accounting.ask({
+      const users = this.#deps.accounting.query({
         name: "users-after",
         limit: usersAtOnce,
         ...defined({ after }),

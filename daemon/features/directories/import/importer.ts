@@ -41,7 +41,7 @@ import { together } from "./together.ts";
 import { takeBackUnit } from "./unit-steps.ts";
 
 interface ImporterDeps extends OpeningCreditDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes">;
   readonly clock: Clock;
   readonly random: Random;
@@ -201,7 +201,7 @@ export class PeopleImporter {
     );
     await together(
       record.cards,
-      async ({ user, index }) => void (await accounting.propose({ name: "remove-card", by, user, index })),
+      async ({ user, index }) => void (await accounting.execute({ name: "remove-card", by, user, index })),
     );
     await together(record.codes ?? [], async (change) =>
       count(change.user, await this.#restoreCode(change, by)),
@@ -225,9 +225,9 @@ export class PeopleImporter {
   #people(): KnownPeople {
     const { accounting, secrets } = this.#deps;
     return {
-      byLogin: (login) => accounting.ask({ name: "user-by-login", login }),
-      byCard: (number) => accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
-      byCode: (code) => accounting.ask({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
+      byLogin: (login) => accounting.query({ name: "user-by-login", login }),
+      byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
+      byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
     };
   }
 
@@ -235,7 +235,7 @@ export class PeopleImporter {
     const people = new Map(steps.map(({ row, user }) => [row.login, user]));
     return credited.flatMap((row) => {
       const user =
-        people.get(row.login) ?? this.#deps.accounting.ask({ name: "user-by-login", login: row.login })?.id;
+        people.get(row.login) ?? this.#deps.accounting.query({ name: "user-by-login", login: row.login })?.id;
       const due = user && this.#credits.due(user, row, from);
       return due ? [{ row, due }] : [];
     });
@@ -269,7 +269,7 @@ export class PeopleImporter {
       .map((number) => ({ number, index: secrets.cardIndex(number) }));
     if (code === undefined || (owner?.code !== undefined && secrets.codeIndexes(code).includes(owner.code)))
       return { cards: given };
-    const before = owner && accounting.ask({ name: "code", user: owner.id });
+    const before = owner && accounting.query({ name: "code", user: owner.id });
     const after = { index: secrets.codeIndex(code), digits: code.length };
     return {
       cards: given,
@@ -280,7 +280,7 @@ export class PeopleImporter {
   /** Adds the user of a row. false: they were added in another way since the list was read. */
   async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
     const { login, name, limited = true } = row;
-    const made = await this.#deps.accounting.propose({
+    const made = await this.#deps.accounting.execute({
       name: "add-user",
       by,
       user,
@@ -297,7 +297,7 @@ export class PeopleImporter {
     };
     // A further login that another user has stays theirs.
     if (Object.keys(change).length > 0)
-      await this.#deps.accounting.propose({ name: "change-user", by, user, change });
+      await this.#deps.accounting.execute({ name: "change-user", by, user, change });
     return true;
   }
 
@@ -305,7 +305,7 @@ export class PeopleImporter {
     if (!profile) return true;
     const { after } = profile;
     const change = { ...after, ...defined({ enteredEmail: after.email }) };
-    return !isRefusal(await this.#deps.accounting.propose({ name: "change-user", by, user, change }));
+    return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user, change }));
   }
 
   /** Cards and the code. */
@@ -316,7 +316,7 @@ export class PeopleImporter {
     const { accounting } = this.#deps;
     const refused: RefusedRow[] = [];
     for (const { number, index } of cards) {
-      const given = await accounting.propose({
+      const given = await accounting.execute({
         name: "add-card",
         by,
         user,
@@ -325,14 +325,14 @@ export class PeopleImporter {
       });
       if (isRefusal(given)) refused.push({ row, why: "card-taken", what: number });
     }
-    if (code && isRefusal(await accounting.propose({ name: "set-code", by, user, ...code.after })))
+    if (code && isRefusal(await accounting.execute({ name: "set-code", by, user, ...code.after })))
       refused.push({ row, why: "code-refused", what: typed });
     return refused;
   }
 
   /** undefined: the import never came to it. */
   async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
-    const user = this.#deps.accounting.ask({ name: "user", id });
+    const user = this.#deps.accounting.query({ name: "user", id });
     const isNow = (part: ProfilePart): boolean =>
       user !== undefined && JSON.stringify(partOf(user, after)) === JSON.stringify(partOf(part, after));
     if (isNow(before)) return undefined;
@@ -342,35 +342,35 @@ export class PeopleImporter {
     const change = Object.fromEntries(
       (Object.keys(after) as (keyof ProfilePart)[]).map((key) => [key, before[key] ?? none(key)]),
     );
-    return !isRefusal(await this.#deps.accounting.propose({ name: "change-user", by, user: id, change }));
+    return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user: id, change }));
   }
 
   /** undefined: the import never came to it. */
   async #restoreCode({ user, before, after }: CodeChange, by: Actor): Promise<boolean | undefined> {
     const { accounting } = this.#deps;
-    const now = accounting.ask({ name: "code", user })?.index;
+    const now = accounting.query({ name: "code", user })?.index;
     if (now === before?.index) return undefined;
     if (now !== after.index) return false;
     const restored = before
-      ? accounting.propose({ name: "set-code", by, user, ...before })
-      : accounting.propose({ name: "remove-code", by, user, index: after.index });
+      ? accounting.execute({ name: "set-code", by, user, ...before })
+      : accounting.execute({ name: "remove-code", by, user, index: after.index });
     return !isRefusal(await restored);
   }
 
   async #remove(id: UserId, by: Actor): Promise<boolean | undefined> {
     const { accounting, clock } = this.#deps;
-    const user = accounting.ask({ name: "user", id });
+    const user = accounting.query({ name: "user", id });
     if (!user || user.closed) return undefined;
-    const { own = 0, debt = 0, reserved = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
+    const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
     const hasPaid = accounting
-      .ask({ name: "payments", user: id })
+      .query({ name: "payments", user: id })
       .some((payment) => isOpenPayment(payment, clock.now()));
     const isUsed =
-      accounting.ask({ name: "jobs", user: id }).length > 0 || own + debt + reserved > 0 || hasPaid;
+      accounting.query({ name: "jobs", user: id }).length > 0 || own + debt + reserved > 0 || hasPaid;
     return (
       !isUsed &&
       !isRefusal(
-        await accounting.propose({ name: "close-user", by, user: id, jobs: [], reason: "import undone" }),
+        await accounting.execute({ name: "close-user", by, user: id, jobs: [], reason: "import undone" }),
       )
     );
   }

@@ -7,7 +7,7 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import type { PersonRow } from "./plan.ts";
 
 export interface OpeningCreditDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   /** Says whether the ledger holds a row of this command. */
   readonly isBooked: (id: CommandId) => boolean;
   /** Resolves when the ledger holds what was done before. */
@@ -50,7 +50,7 @@ export class OpeningCredits {
     let before = 0;
     let given = 0;
     for (const { login, credit = 0 } of people) {
-      const user = this.#deps.accounting.ask({ name: "user-by-login", login });
+      const user = this.#deps.accounting.query({ name: "user-by-login", login });
       listed += credit;
       before += user ? this.#balance(user.id) : 0;
       if (!user || this.#next(from, user.id) !== undefined) given += credit;
@@ -66,7 +66,7 @@ export class OpeningCredits {
 
   /** Books one credit. false: refused, as a debt of a limited user is. */
   async give({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean> {
-    const given = await this.#deps.accounting.propose({
+    const given = await this.#deps.accounting.execute({
       name: "adjust",
       by,
       id: id as CommandId,
@@ -82,7 +82,7 @@ export class OpeningCredits {
   async takeBack({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean | undefined> {
     if (!this.#deps.isBooked(id as CommandId)) return undefined;
     const { accounting } = this.#deps;
-    const { reserved = 0 } = accounting.ask({ name: "user-credit", user }) ?? {};
+    const { reserved = 0 } = accounting.query({ name: "user-credit", user }) ?? {};
     if (reserved !== 0 || this.#balance(user) !== amount) return false;
     const back = {
       name: "adjust",
@@ -93,11 +93,11 @@ export class OpeningCredits {
       amount: money(-amount),
       own: true,
     } as const;
-    return !isRefusal(await accounting.propose(back));
+    return !isRefusal(await accounting.execute(back));
   }
 
   #balance = (user: UserId): Money =>
-    this.#deps.accounting.ask({ name: "user-credit", user })?.balance ?? money(0);
+    this.#deps.accounting.query({ name: "user-credit", user })?.balance ?? money(0);
 
   #next = (from: string, user: UserId): string | undefined =>
     nextGift(this.#deps.isBooked, `opening.${from}.${user}`);

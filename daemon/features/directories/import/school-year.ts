@@ -93,7 +93,7 @@ export class SchoolYear {
     let left = 0;
     let granted = 0;
     await together(year.leavers, async ({ user }) => {
-      const ended = await accounting.propose({
+      const ended = await accounting.execute({
         name: "change-user",
         by,
         user,
@@ -103,11 +103,11 @@ export class SchoolYear {
     });
     await together(year.grants, async ({ user, id, amount, next }) => {
       const grant = { user, amount: money(amount), next, zone, reason: choices.reason };
-      const given = await accounting.propose({ name: "grant-credit", by, id: id as CommandId, ...grant });
+      const given = await accounting.execute({ name: "grant-credit", by, id: id as CommandId, ...grant });
       if (!isRefusal(given)) granted++;
     });
     if (year.quota)
-      await accounting.propose({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
+      await accounting.execute({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
     const stays = this.#members(choices.group).filter(
       ({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt,
     );
@@ -128,17 +128,17 @@ export class SchoolYear {
     const kept = new Set<string>();
     const isMeant = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
     await together(year.leavers.filter(isMeant), async ({ user, endsAt = 0 }) => {
-      const now = accounting.ask({ name: "user", id: user });
+      const now = accounting.query({ name: "user", id: user });
       if (now?.endsAt !== year.leaveAt) return;
       const isBack =
         !now.closed &&
-        !isRefusal(await accounting.propose({ name: "change-user", by, user, change: { endsAt } }));
+        !isRefusal(await accounting.execute({ name: "change-user", by, user, change: { endsAt } }));
       (isBack ? undone : kept).add(user);
     });
     await together(year.grants.filter(isMeant), async ({ user, id: grant, amount, next }) => {
       if (!isBooked(grant as CommandId)) return;
       const taken = { user, amount: money(amount), next, zone, reason: "import undone" };
-      const outcome = await accounting.propose({
+      const outcome = await accounting.execute({
         name: "take-back-grant",
         by,
         id: `${grant}.back` as CommandId,
@@ -154,11 +154,11 @@ export class SchoolYear {
     const now = this.#quotaOf(after.owner.name);
     if (JSON.stringify(now?.limits) !== JSON.stringify(after.limits)) return;
     const { version: _version, ...former } = before ?? { ...after, limits: {} };
-    await this.#deps.accounting.propose({ name: "set-quota", by, quota: { ...former, now: true } });
+    await this.#deps.accounting.execute({ name: "set-quota", by, quota: { ...former, now: true } });
   }
 
   #isDue(login: string, until: string): boolean {
-    const user = this.#deps.accounting.ask({ name: "user-by-login", login });
+    const user = this.#deps.accounting.query({ name: "user-by-login", login });
     return user === undefined || this.#grantOf(user.id, until) !== undefined;
   }
 
@@ -169,7 +169,7 @@ export class SchoolYear {
   #recordOf(read: YearPreview, { group, leaveAt = 0, grant, quota }: YearChoices): YearRecord {
     const { accounting, zone } = this.#deps;
     const people = rowsOf(read).flatMap(
-      ({ login }) => accounting.ask({ name: "user-by-login", login }) ?? [],
+      ({ login }) => accounting.query({ name: "user-by-login", login }) ?? [],
     );
     const after: Quota | undefined = quota && {
       owner: { kind: "group", name: group },
@@ -194,14 +194,14 @@ export class SchoolYear {
 
   #quotaOf = (group: string): Quota | undefined =>
     this.#deps.accounting
-      .ask({ name: "quotas" })
+      .query({ name: "quotas" })
       .find(({ owner }) => owner.kind === "group" && plain(owner.name) === plain(group));
 
   #members(group: string): readonly User[] {
     const { accounting, now } = this.#deps;
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
-      const page = accounting.ask({ name: "users-after", limit: pageOfPeople, ...defined({ after }) });
+      const page = accounting.query({ name: "users-after", limit: pageOfPeople, ...defined({ after }) });
       found.push(
         ...page.filter(
           (user) => isPresent(user, now()) && user.visit === undefined && isOf(user.groups, group),
@@ -214,10 +214,10 @@ export class SchoolYear {
 
   #sums(members: readonly User[], rows: readonly PersonRow[]): YearSums {
     const { accounting } = this.#deps;
-    const listed = rows.flatMap(({ login }) => accounting.ask({ name: "user-by-login", login })?.id ?? []);
+    const listed = rows.flatMap(({ login }) => accounting.query({ name: "user-by-login", login })?.id ?? []);
     const people = new Set([...members.map(({ id }) => id), ...listed]);
     const credit = [...people].reduce(
-      (sum, user) => sum + (accounting.ask({ name: "user-credit", user })?.balance ?? 0),
+      (sum, user) => sum + (accounting.query({ name: "user-credit", user })?.balance ?? 0),
       0,
     );
     return { people: members.length, credit };

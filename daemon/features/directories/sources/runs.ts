@@ -28,7 +28,7 @@ import { SourceUnits } from "./source-units.ts";
 import { affiliationTitle, isSupann } from "./affiliations.ts";
 
 export interface SourceRunsDeps {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "unseal">;
   readonly pins: Pick<ListPins, "add">;
   /** Says whether the ledger holds a row of this command. */
@@ -112,7 +112,7 @@ export class SourceRuns {
 
   /** Runs all sources that are due, one after the other. */
   async runDue(): Promise<void> {
-    for (const source of this.#deps.accounting.ask({ name: "sources" })) {
+    for (const source of this.#deps.accounting.query({ name: "sources" })) {
       const due = source.paused ? undefined : await this.#due(source);
       if (due === undefined || this.#isStopped) continue;
       const begun = await this.#begin(source, { by: this.#by, full: due === "full" });
@@ -122,7 +122,7 @@ export class SourceRuns {
 
   /** Begins a run and answers; it goes on by itself. */
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
-    const source = this.#deps.accounting.ask({ name: "source", source: name });
+    const source = this.#deps.accounting.query({ name: "source", source: name });
     if (!source) return refuse("no-such-thing", { kind: "source", name });
     const begun = await this.#begin(source, request);
     return isRefusal(begun) ? begun : begun.run;
@@ -134,7 +134,7 @@ export class SourceRuns {
     if (isSourceProblem(compared)) return compared;
     const { comparison, known } = compared;
     const left = comparison.leavers(true);
-    const run = this.#deps.accounting.ask({ name: "run", source: source.name });
+    const run = this.#deps.accounting.query({ name: "run", source: source.name });
     return {
       read: comparison.read,
       added: comparison.changed.filter(({ isNew }) => isNew).map(shownName),
@@ -189,7 +189,7 @@ export class SourceRuns {
 
   async #due({ name, kind, options }: Source): Promise<DueRun> {
     const { accounting, clock, folder, zone, box } = this.#deps;
-    const run = accounting.ask({ name: "run", source: name });
+    const run = accounting.query({ name: "run", source: name });
     if (kind === "directory") {
       const { data } = directoryOptions.safeParse(options);
       return data && dueRun(data.schedule, run, clock.now(), zone);
@@ -207,10 +207,10 @@ export class SourceRuns {
     request: RunRequest,
   ): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
     const { accounting, box } = this.#deps;
-    const before = accounting.ask({ name: "run", source: source.name });
+    const before = accounting.query({ name: "run", source: source.name });
     const number = (before?.run ?? 0) + 1;
     const { by, full } = request;
-    const run = await accounting.propose({
+    const run = await accounting.execute({
       name: "begin-run",
       by,
       source: source.name,
@@ -229,7 +229,7 @@ export class SourceRuns {
   async #carryOut(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
     const { accounting, log } = this.#deps;
     const end = (result: RunResult): Promise<unknown> =>
-      accounting.propose({ name: "end-run", by: request.by, source: source.name, run: run.run, ...result });
+      accounting.execute({ name: "end-run", by: request.by, source: source.name, run: run.run, ...result });
     try {
       const result = await this.#runThrough(source, run, request);
       if (result.problem !== undefined)
@@ -323,7 +323,7 @@ export class SourceRuns {
     const known = new Map<string, KnownPerson>();
     const units = new SourceUnits();
     for (let after: UserId | undefined; ; ) {
-      const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
+      const users = accounting.query({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
       for (const user of users) {
         const { id, login, name, sources, closed, leavingSince } = user;
         const mine = sources?.find((each) => each.name === source);
@@ -364,7 +364,7 @@ export class SourceRuns {
     const { accounting, clock, secrets } = this.#deps;
     const { id: personId, login, fields, cards, code, pin, credit } = person;
     if (this.#isStopped) return undefined;
-    const synced = await accounting.propose({
+    const synced = await accounting.execute({
       name: "sync-person",
       ...act,
       user: userIdOf(act.source, personId),
@@ -386,7 +386,7 @@ export class SourceRuns {
     if (isRefusal(synced)) return undefined;
     const index = code && /^\d{4,16}$/.test(code) ? secrets.codeIndex(code) : undefined;
     if (index !== undefined && code !== undefined && synced.user.code !== index)
-      await accounting.propose({
+      await accounting.execute({
         name: "set-code",
         by: act.by,
         user: synced.user.id,
@@ -406,11 +406,11 @@ export class SourceRuns {
       group: (code: string) => affiliationTitle(language(), code),
     };
     for (const kind of ["department", "group"] as const)
-      for (const { unit } of accounting.ask({ name: "units", kind })) {
+      for (const { unit } of accounting.query({ name: "units", kind })) {
         const title = titleOf[kind](unit.name);
         const isOurs = unit.title === undefined || unit.source === source;
         if (title === undefined || title === unit.title || !isOurs) continue;
-        await accounting.propose({ name: "set-unit", by, unit: { kind, name: unit.name, title, source } });
+        await accounting.execute({ name: "set-unit", by, unit: { kind, name: unit.name, title, source } });
       }
   }
 
@@ -419,7 +419,7 @@ export class SourceRuns {
     const { accounting, language } = this.#deps;
     const id = creditId(source, user);
     if (amount)
-      await accounting.propose({
+      await accounting.execute({
         name: "adjust",
         by,
         id,
@@ -432,7 +432,7 @@ export class SourceRuns {
 
   async #leave(act: RunAct, user: UserId): Promise<boolean> {
     if (this.#isStopped) return false;
-    const left = await this.#deps.accounting.propose({ name: "leave-source", ...act, user });
+    const left = await this.#deps.accounting.execute({ name: "leave-source", ...act, user });
     return !isRefusal(left) && left.leavingSince !== undefined;
   }
 
@@ -440,7 +440,7 @@ export class SourceRuns {
   async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
     const { accounting } = this.#deps;
     await together(leavers, async ({ user: id }) => {
-      const user = accounting.ask({ name: "user", id });
+      const user = accounting.query({ name: "user", id });
       if (this.#isStopped || user?.leavingSince === undefined || user.closed) return;
       await closePerson(accounting, user, by, "left");
     });

@@ -20,21 +20,21 @@ export class SourceUnits {
 
   /** Compares them with what people have now. A unit that an administrator closed has no source, and stays closed. */
   async update(
-    accounting: Pick<Accounting, "ask" | "propose">,
+    accounting: Pick<Accounting, "query" | "execute">,
     by: Actor,
     source: SourceName,
   ): Promise<void> {
     for (const kind of kinds) {
-      const found = accounting.ask({ name: "units", kind });
+      const found = accounting.query({ name: "units", kind });
       const present = new Set(
         found.flatMap(({ unit, members }) => (members > 0 || unit.closed ? [unit.name] : [])),
       );
       const empty = [...this.#names[kind]].filter((name) => !present.has(name));
       for (const name of empty)
-        await accounting.propose({ name: "set-unit", by, unit: { kind, name, source, closed: true } });
+        await accounting.execute({ name: "set-unit", by, unit: { kind, name, source, closed: true } });
       for (const { unit, members } of found)
         if (unit.closed && unit.source !== undefined && members > 0)
-          await accounting.propose({ name: "set-unit", by, unit: { kind, name: unit.name, closed: false } });
+          await accounting.execute({ name: "set-unit", by, unit: { kind, name: unit.name, closed: false } });
     }
   }
 }

@@ -13,13 +13,13 @@ export async function runUploadedList(
   document: AsyncIterable<Uint8Array>,
   by: Actor,
 ): Promise<Source | Refusal> {
-  const before = accounting.ask({ name: "source", source: name });
+  const before = accounting.query({ name: "source", source: name });
   if (before?.kind === "directory") return refuse("already-exists", { kind: "source", name });
   const file = (before && listOptions.safeParse(before.options).data?.file) ?? name;
   const kept = await sources.keepFile(file, document);
   if (kept) return kept;
   const options = { ...before?.options, box, file };
-  const source = await accounting.propose({
+  const source = await accounting.execute({
     name: "set-source",
     by,
     source: { name, kind: "list", options },

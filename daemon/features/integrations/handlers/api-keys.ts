@@ -8,7 +8,7 @@ import type { Handlers } from "../../../http/handler.ts";
 export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
   "GET /api/v1/api-keys": ({ accounting }) => ({
     keys: accounting
-      .ask({ name: "api-keys" })
+      .query({ name: "api-keys" })
       .toSorted((a, b) => a.name.localeCompare(b.name))
       .map(viewOf),
   }),
@@ -16,12 +16,12 @@ export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
   "POST /api/v1/api-keys": async ({ accounting, secrets }, { body, by }) => {
     const token = `${keyPrefix}${secrets.newToken()}`;
     const key = { ...body, scopes: [...new Set(body.scopes)], hash: secrets.tokenHash(token) };
-    const made = await accounting.propose({ name: "add-api-key", by, key });
+    const made = await accounting.execute({ name: "add-api-key", by, key });
     return isRefusal(made) ? made : { ...viewOf(made), token };
   },
 
   "DELETE /api/v1/api-keys/{key}": ({ accounting }, { params, by }) =>
-    accounting.propose({ name: "end-api-key", by, key: params.key }),
+    accounting.execute({ name: "end-api-key", by, key: params.key }),
 };
 
 const viewOf = ({ name, scopes, createdAt, by, endsAt, seenAt }: ApiKey): ApiKeyView => ({

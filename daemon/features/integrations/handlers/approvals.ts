@@ -14,26 +14,26 @@ import type { Core } from "../../../core.ts";
 
 export const approvalHandlers: Handlers<typeof approvalRoutes> = {
   "GET /api/v1/approvals": ({ accounting, clock }) => ({
-    rule: ruleView(accounting.ask({ name: "approval-rule" })),
-    acts: accounting.ask({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
+    rule: ruleView(accounting.query({ name: "approval-rule" })),
+    acts: accounting.query({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
   }),
 
   "PUT /api/v1/approvals": {
     measure: ({ accounting }, { body: { amount, people } }) => {
       const next = { ...(amount > 0 ? { amount } : {}), ...(people > 0 ? { people } : {}) };
       // A looser rule always needs an approval.
-      return isLooser(accounting.ask({ name: "approval-rule" }), next)
+      return isLooser(accounting.query({ name: "approval-rule" }), next)
         ? { kind: "rule", people: 0, rule: next }
         : undefined;
     },
     handle: async ({ accounting }, { body, by }) => {
-      const rule = await accounting.propose({ name: "set-approval-rule", by, rule: body });
+      const rule = await accounting.execute({ name: "set-approval-rule", by, rule: body });
       return isRefusal(rule) ? rule : ruleView(rule);
     },
   },
 
   "POST /api/v1/approvals/{act}": async ({ accounting, clock }, { params, body, by }) => {
-    const judged = await accounting.propose({
+    const judged = await accounting.execute({
       name: "judge-act",
       by,
       act: params.act,
@@ -59,7 +59,7 @@ const viewOf = (accounting: Core["accounting"], act: LargeAct, now: number): Lar
   ...defined({
     amount: act.amount,
     judge: act.judge,
-    name: act.user && accounting.ask({ name: "user", id: act.user })?.name,
+    name: act.user && accounting.query({ name: "user", id: act.user })?.name,
     rule: act.rule && ruleView(act.rule),
   }),
 });

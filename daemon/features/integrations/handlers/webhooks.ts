@@ -14,7 +14,7 @@ const secretBytes = 32;
 
 export const webhookHandlers: Handlers<typeof webhookRoutes, IntegrationsContext> = {
   "GET /api/v1/webhooks": ({ accounting }) => ({
-    webhooks: accounting.ask({ name: "webhooks" }).map(viewOf),
+    webhooks: accounting.query({ name: "webhooks" }).map(viewOf),
   }),
 
   "POST /api/v1/webhooks": async (deps, { body, by }) => {
@@ -28,15 +28,15 @@ export const webhookHandlers: Handlers<typeof webhookRoutes, IntegrationsContext
       secret: secrets.seal(secret),
       upTo: books.rowCount,
     };
-    const made = await accounting.propose({ name: "set-webhook", by, hook });
+    const made = await accounting.execute({ name: "set-webhook", by, hook });
     return isRefusal(made) ? made : { ...viewOf(made), secret };
   },
 
   "DELETE /api/v1/webhooks/{hook}": ({ accounting }, { params, by }) =>
-    accounting.propose({ name: "remove-webhook", by, hook: params.hook }),
+    accounting.execute({ name: "remove-webhook", by, hook: params.hook }),
 
   "POST /api/v1/webhooks/{hook}/send": async (deps, { params, body }) => {
-    const hook = deps.accounting.ask({ name: "webhooks" }).find(({ id }) => id === params.hook);
+    const hook = deps.accounting.query({ name: "webhooks" }).find(({ id }) => id === params.hook);
     if (!hook) return refuse("no-such-thing", { kind: "webhook", name: params.hook });
     const event = body.delivery === undefined ? trialOf(deps) : eventAgain(deps, hook, body.delivery);
     if (isRefusal(event)) return event;

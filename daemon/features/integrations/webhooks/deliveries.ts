@@ -19,7 +19,7 @@ import { bodyOf, eventOf } from "./events.ts";
 
 export interface DeliveryParts {
   readonly box: BoxId;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly books: { rowsAfter(seq: number): Iterable<Row> };
   readonly secrets: { unseal(sealed: string): string | undefined };
   readonly postWebhook: PostWebhook;
@@ -71,7 +71,7 @@ export class WebhookDeliveries {
   async look(): Promise<void> {
     const { accounting, clock, box, log } = this.#parts;
     const now = clock.now();
-    for (const hook of accounting.ask({ name: "webhooks" })) {
+    for (const hook of accounting.query({ name: "webhooks" })) {
       const { id, failure, sender } = hook;
       const isElsewhere =
         sender !== undefined && sender.box !== box && Math.abs(now - sender.at) < senderLostMs;
@@ -134,7 +134,7 @@ export class WebhookDeliveries {
   /** false: another box delivers, or the webhook is gone. */
   async #report({ id }: Webhook, progress: Progress): Promise<boolean> {
     const { accounting, box } = this.#parts;
-    const outcome = await accounting.propose({
+    const outcome = await accounting.execute({
       name: "report-webhook",
       by: { kind: "box", name: box },
       hook: id,

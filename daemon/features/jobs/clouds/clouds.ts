@@ -10,7 +10,7 @@ import { nextcloud } from "./nextcloud.ts";
 import type { CloudDocument, CloudFile, CloudStorage, OpenAccess } from "./storage.ts";
 
 export interface CloudsParts extends CloudClientParts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal">;
   /** Address of the site's cloud of each kind; undefined: it has none. */
   readonly addressOf: (kind: CloudKind) => string | undefined;
@@ -38,7 +38,7 @@ export class Clouds {
   of(
     user: UserId,
   ): readonly { readonly kind: CloudKind; readonly address: string; readonly access?: CloudAccess }[] {
-    const given = this.#parts.accounting.ask({ name: "clouds", user });
+    const given = this.#parts.accounting.query({ name: "clouds", user });
     return cloudKinds.flatMap((kind) => {
       const address = this.#addressOf(kind);
       const access = given[kind];
@@ -70,7 +70,7 @@ export class Clouds {
     if (given === undefined) return false;
     if (isRefusal(given)) return given;
     const access = { ...given, kind, secret: secrets.seal(given.secret) };
-    const set = await accounting.propose({ name: "set-cloud-access", by, user, access });
+    const set = await accounting.execute({ name: "set-cloud-access", by, user, access });
     return isRefusal(set) ? set : true;
   }
 
@@ -85,7 +85,7 @@ export class Clouds {
   /** Forgets the permission here in any case; a refusal says that the cloud did not hear of it. */
   async end(user: UserId, kind: CloudKind, by: Actor): Promise<Refusal | undefined> {
     const told = await this.#with(user, kind, (storage, access) => storage.end(access));
-    const removed = await this.#parts.accounting.propose({ name: "remove-cloud-access", by, user, kind });
+    const removed = await this.#parts.accounting.execute({ name: "remove-cloud-access", by, user, kind });
     return isRefusal(removed)
       ? removed
       : told?.refused === "cloud-silent"

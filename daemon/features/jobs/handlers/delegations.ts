@@ -26,7 +26,7 @@ export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> 
   "DELETE /api/v1/me/delegations/{to}": (deps, { me, params, by }) => end(deps, me, params.to, by),
 
   "GET /api/v1/me/shared-jobs": async (deps, { me, language }) => {
-    const jobs = deps.accounting.ask({ name: "shared-jobs", user: me.id, operates: false });
+    const jobs = deps.accounting.query({ name: "shared-jobs", user: me.id, operates: false });
     const conditions = jobs.length === 0 ? [] : deps.printers.conditions();
     return {
       jobs: jobs.toReversed().map((job) => {
@@ -39,4 +39,4 @@ export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> 
 };
 
 const nameOf = ({ accounting }: Core, id: UserId | undefined): string =>
-  (id === undefined ? undefined : accounting.ask({ name: "user", id })?.name) ?? "";
+  (id === undefined ? undefined : accounting.query({ name: "user", id })?.name) ?? "";

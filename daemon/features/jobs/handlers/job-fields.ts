@@ -6,11 +6,11 @@ import { fieldView } from "../job-view.ts";
 
 export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
   "GET /api/v1/job-fields": ({ accounting }) => ({
-    fields: accounting.ask({ name: "job-fields" }).map(fieldView),
+    fields: accounting.query({ name: "job-fields" }).map(fieldView),
   }),
 
   "PUT /api/v1/job-fields": async ({ accounting }, { body, by }) => {
-    const set = await accounting.propose({ name: "set-job-fields", by, fields: body.fields });
+    const set = await accounting.execute({ name: "set-job-fields", by, fields: body.fields });
     return isRefusal(set) ? set : { fields: set.fields.map(fieldView) };
   },
 };

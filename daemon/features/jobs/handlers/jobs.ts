@@ -36,7 +36,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
 
   "PUT /api/v1/jobs/{job}/approval": async (deps, { params, by }) => {
     const job = endedId(deps, params.job);
-    return isRefusal(job) ? job : deps.accounting.propose({ name: "approve-charge", by, job });
+    return isRefusal(job) ? job : deps.accounting.execute({ name: "approve-charge", by, job });
   },
 
   "POST /api/v1/jobs/{job}/release": async (deps, { params, body, by, id }) => {
@@ -74,7 +74,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
   "POST /api/v1/jobs/{job}/assignment": (deps, { params, body, by, language }) =>
     withJob(deps, params.job, (job) =>
       withUser(deps, body.login, async (user) => {
-        const outcome = await deps.accounting.propose({
+        const outcome = await deps.accounting.execute({
           name: "assign-job",
           by,
           job: job.id,
@@ -89,7 +89,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
     withJob(deps, params.job, async (job) => {
       const queue = body.queue ?? queueOf(deps, job, body.printer);
       if (isRefusal(queue)) return queue;
-      const outcome = await deps.accounting.propose({ name: "move-job", by, job: job.id, queue });
+      const outcome = await deps.accounting.execute({ name: "move-job", by, job: job.id, queue });
       return isRefusal(outcome) ? outcome : jobView(deps, outcome, language);
     }),
 };

@@ -20,7 +20,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
     const conditions = deps.printers.conditions();
     // Newest first, as at a terminal.
     const jobs = deps.accounting
-      .ask({ name: "jobs", user: me.id })
+      .query({ name: "jobs", user: me.id })
       // An administrator's deletion is not theirs to undo.
       .filter((job) => !isToBeDeleted(deps, job) || canKeep(deps, job, by))
       .toReversed();
@@ -29,7 +29,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
 
   "GET /api/v1/me/unclaimed": ({ accounting }, { browser }) => ({
     jobs: accounting
-      .ask({ name: "jobs" })
+      .query({ name: "jobs" })
       .filter((job) => isHeld(job) && isUnowned(job) && job.sender.address === browser.address)
       .map(({ id, createdAt, document }) => ({
         id,
@@ -47,7 +47,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       named: job.sender.named,
       address: browser.address,
     } as const;
-    const claimed = await deps.accounting.propose({ name: "claim-job", by, job: job.id, sender });
+    const claimed = await deps.accounting.execute({ name: "claim-job", by, job: job.id, sender });
     return isRefusal(claimed) ? claimed : myJobView(deps, claimed, language, deps.printers.conditions());
   },
 
@@ -88,7 +88,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
         job.id,
         body.secret,
         by,
-        () => deps.accounting.ask({ name: "session", id: session.id }) !== undefined,
+        () => deps.accounting.query({ name: "session", id: session.id }) !== undefined,
       ),
     ),
 

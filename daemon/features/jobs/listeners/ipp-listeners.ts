@@ -41,7 +41,7 @@ export interface IppListeners {
   /** `tls`: for the scheme that ends in s. */
   open(scheme: "ipp" | "ipps", listen: Listen, addresses: Addresses, tls?: Tls): Promise<void>;
   /** Starts the listeners for machines without IPP, where the settings want them. */
-  openOld(): Promise<void>;
+  openLegacy(): Promise<void>;
 }
 
 /** Opens the listeners for jobs. They share one service: a subscription made at one is served at the other. */
@@ -61,7 +61,7 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
     signIn: async (login, password, place) => {
       const user = await signIn.byPassword(login, password, place);
       if (isRefusal(user)) return user;
-      const isOn = accounting.ask({ name: "second-factor", user: user.id }) !== undefined;
+      const isOn = accounting.query({ name: "second-factor", user: user.id }) !== undefined;
       return byPasswordAlone(user, { isOn, isAsked: config.people.secondFactor });
     },
   });
@@ -90,7 +90,7 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
       shutdown.add(scheme, () => server.close());
       addresses[scheme] = `${scheme}://${host.includes(":") ? `[${host}]` : host}:${bound.port}/ipp/print`;
     },
-    async openOld() {
+    async openLegacy() {
       const machines = legacyJobs({
         ...config.spool,
         ...parts,

@@ -22,7 +22,7 @@ import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";
 
 export interface LegacyJobsParts {
-  readonly service: Pick<PrintService, "ask" | "present" | "reads" | "submit" | "notTaken" | "list">;
+  readonly service: Pick<PrintService, "query" | "present" | "reads" | "submit" | "notifyRefusal" | "list">;
   /** Directory for sealed, nameless documents until their control file comes. */
   readonly directory: string;
   readonly maxDocumentBytes: number;
@@ -49,7 +49,7 @@ export function legacyJobs({
   random,
   log,
 }: LegacyJobsParts): LegacyJobs {
-  const queueOf = (name: string): Queue | undefined => service.ask({ name: "queue-by-name", typed: name });
+  const queueOf = (name: string): Queue | undefined => service.query({ name: "queue-by-name", typed: name });
 
   const submit = async (
     queue: Queue | undefined,
@@ -75,7 +75,7 @@ export function legacyJobs({
       const known =
         formatAsOriginal(queue, format) ??
         (isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported"));
-      if (isRefusal(known)) service.notTaken(submission, known);
+      if (isRefusal(known)) service.notifyRefusal(submission, known);
       const outcome = isRefusal(known) ? known : await service.submit(submission, known, document);
       if (isRefusal(outcome))
         log.info("a document was refused", {
@@ -107,7 +107,7 @@ export function legacyJobs({
     submit: (name, said, document, address) => submit(queueOf(name), said, document, address),
     submitBare: async (document, address) =>
       (await submit(
-        service.ask({ name: "default-queue" }),
+        service.query({ name: "default-queue" }),
         { user: "", title: "", copies: 1, source: "socket" },
         document,
         address,

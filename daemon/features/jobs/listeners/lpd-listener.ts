@@ -79,7 +79,7 @@ export async function startLegacyListener(
 
 /** Takes everything until the client ends as one document. */
 async function takeBare(wire: LpdConnection, machines: LegacyJobs): Promise<void> {
-  const document = wire.file(undefined);
+  const document = wire.readFile(undefined);
   if (!(await machines.submitBare(document, wire.address))) await document.drain();
 }
 

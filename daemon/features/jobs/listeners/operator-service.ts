@@ -41,17 +41,17 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
     { state, impressions = 0 }: Progress,
   ): boolean =>
     state === "waiting" ||
-    (impressions === 0 && accounting.ask({ name: "printer", printer })?.evidence !== undefined);
+    (impressions === 0 && accounting.query({ name: "printer", printer })?.evidence !== undefined);
 
   return {
     change: ({ name, mode, printers }, change, by) =>
-      accounting.propose({
+      accounting.execute({
         name: "set-queue",
         queue: { name, mode, printers, ...change },
         makeDefault: false,
         by,
       }),
-    askPrinters: ({ printers }) => {
+    refreshCapabilities: ({ printers }) => {
       for (const printer of printers)
         monitor
           .probe(printer)
@@ -68,11 +68,11 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
       running.stop();
       const settled = await running.done;
       if (!settled.heldAgain) return refuse("job-not-possible");
-      return accounting.propose({ name: "change-job", job: id, heldByClient: true, by });
+      return accounting.execute({ name: "change-job", job: id, heldByClient: true, by });
     },
     async resume(id, by) {
-      const job = await accounting.propose({ name: "change-job", job: id, heldByClient: false, by });
-      const queue = isRefusal(job) ? undefined : accounting.ask({ name: "queue", queue: job.queue });
+      const job = await accounting.execute({ name: "change-job", job: id, heldByClient: false, by });
+      const queue = isRefusal(job) ? undefined : accounting.query({ name: "queue", queue: job.queue });
       const [printer] = queue?.printers ?? [];
       // A queue that waits for cards releases jobs by card only.
       if (isRefusal(job) || queue?.mode === "pull" || printer === undefined) return job;

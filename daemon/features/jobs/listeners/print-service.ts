@@ -28,7 +28,7 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
   readonly accounting: Accounting;
   readonly box: BoxId;
   readonly intake: Intake;
-  readonly arrivals: Pick<Arrivals, "again">;
+  readonly arrivals: Pick<Arrivals, "resumeUnheld">;
   readonly releases: Pick<Releases, "release" | "running">;
   readonly pools: Pick<Pools, "release">;
   readonly stops: Pick<Stops, "isPrinting" | "stop">;
@@ -59,7 +59,7 @@ const canceledBySender = "canceled by its sender";
 export function createPrintService(parts: PrintServiceParts): PrintService {
   const { accounting, box, intake, arrivals, releases, stops, monitor, clock, log } = parts;
   const { signIn, tokenHash, giveWay, identify } = parts;
-  const live = (id: JobId): Job | undefined => accounting.ask({ name: "job", id }) ?? intake.fresh(id);
+  const live = (id: JobId): Job | undefined => accounting.query({ name: "job", id }) ?? intake.fresh(id);
 
   /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */
   const viewOf = (job: Job): JobView => {
@@ -71,17 +71,17 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   const change: PrintService["change"] = async (id, what, by) => {
-    await intake.whenSettled(id);
-    const changed = await accounting.propose({ name: "change-job", job: id, ...what, by });
+    await intake.whenRecorded(id);
+    const changed = await accounting.execute({ name: "change-job", job: id, ...what, by });
     // A queue that prints without a card goes on where its client had stopped it.
-    if (!isRefusal(changed) && !changed.heldByClient) arrivals.again(changed);
+    if (!isRefusal(changed) && !changed.heldByClient) arrivals.resumeUnheld(changed);
     return changed;
   };
 
   /** A client may cancel or hold in the breath after its job was taken, before the record is committed. */
   const cancel = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
-    await intake.whenSettled(id);
-    if (!accounting.ask({ name: "job", id })) {
+    await intake.whenRecorded(id);
+    if (!accounting.query({ name: "job", id })) {
       const abandoned = await intake.abandon(id);
       return isRefusal(abandoned) ? abandoned : { done: true };
     }
@@ -106,7 +106,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   const giveUp = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
-    accounting.propose({ name: "cancel-job", job: id, reason: canceledBySender, by });
+    accounting.execute({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
   /** A release of which nothing came out leaves the job held; its sender wanted it gone. */
   const endIfHeldAgain = async (
@@ -121,7 +121,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     }
   };
 
-  const endedJobs = (): readonly EndedJob[] => accounting.ask({ name: "ended-jobs" });
+  const endedJobs = (): readonly EndedJob[] => accounting.query({ name: "ended-jobs" });
   /** Times up to which purged queues forget their ended jobs. A restart forgets those anyway. */
   const forgotten = new Map<QueueName, number>();
 
@@ -150,8 +150,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 
   return {
     reads: parts.reads,
-    ask: (query) => accounting.ask(query),
-    propose: (command) => accounting.propose(command),
+    query: (query) => accounting.query(query),
+    execute: (command) => accounting.execute(command),
     submit: (submission, format, document) =>
       toldTo(submission, () =>
         withPriority(giveWay, async () =>
@@ -175,11 +175,11 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
         ),
       ),
     closeJob: (id) => toldTo(intake.fresh(id), () => intake.closeJob(id)),
-    notTaken: tell,
+    notifyRefusal: tell,
     find: (number) => {
-      const job = accounting.ask({ name: "job-by-number", number }) ?? intake.fresh(number);
+      const job = accounting.query({ name: "job-by-number", number }) ?? intake.fresh(number);
       if (job) return viewOf(job);
-      const ended = accounting.ask({ name: "ended-job", number });
+      const ended = accounting.query({ name: "ended-job", number });
       return ended && endedView(ended);
     },
     list: ({ ended }) =>
@@ -188,8 +188,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
             .filter(({ job, endedAt }) => endedAt > (forgotten.get(job.queue) ?? 0))
             .map(endedView)
         : [
-            ...accounting.ask({ name: "jobs" }),
-            ...intake.freshJobs().filter((job) => !accounting.ask({ name: "job", id: job.id })),
+            ...accounting.query({ name: "jobs" }),
+            ...intake.freshJobs().filter((job) => !accounting.query({ name: "job", id: job.id })),
           ].map(viewOf),
     cancel: async (id, by) => (live(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
     change,
@@ -216,22 +216,22 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     },
     conditions: ({ printers }) => printers.map((printer) => monitor.condition(printer)),
     signIn,
-    userOfToken: (token) => present(accounting.ask({ name: "user-by-token", hash: tokenHash(token) })),
+    userOfToken: (token) => present(accounting.query({ name: "user-by-token", hash: tokenHash(token) })),
     present: (address) => {
       const seen = parts.present.at(address);
       // A browser that was signed out elsewhere counts no more.
-      const session = seen && accounting.ask({ name: "session", id: seen.session });
-      return present(session && accounting.ask({ name: "user", id: session.user }));
+      const session = seen && accounting.query({ name: "session", id: seen.session });
+      return present(session && accounting.query({ name: "user", id: session.user }));
     },
   };
 }
 
 /** Separates the documents of a request, except on a raw queue, which changes no byte. */
 const separating =
-  (accounting: Pick<Accounting, "ask">) =>
+  (accounting: Pick<Accounting, "query">) =>
   (queue: QueueName | undefined, format: string, stream: DocumentStream): RequestDocuments =>
   async () =>
-    queue !== undefined && accounting.ask({ name: "queue", queue })?.raw
+    queue !== undefined && accounting.query({ name: "queue", queue })?.raw
       ? { first: stream }
       : separateDocuments(stream, format as DocumentFormat);
 
@@ -257,11 +257,11 @@ type TellRefusal = (to: { readonly sender: Sender; readonly title: string }, out
 
 /** Wraps a service with notifications that never delay the client: a box whose store does not answer refuses all the same. */
 const tellingRefusals =
-  (accounting: Pick<Accounting, "propose">, log: Pick<Log, "warn">): TellRefusal =>
+  (accounting: Pick<Accounting, "execute">, log: Pick<Log, "warn">): TellRefusal =>
   ({ sender: { user, named, strength }, title }, outcome) => {
     if (user === undefined || !isRefusal(outcome) || clientsOwn.has(outcome.refused)) return;
     accounting
-      .propose({
+      .execute({
         name: "tell-refusal",
         user,
         title,

@@ -10,12 +10,12 @@ import { linesOf, quotaView, withSilentBoxes } from "../views.ts";
 
 export const quotaHandlers: Handlers<typeof quotaRoutes, LimitsContext> = {
   "GET /api/v1/quotas": (deps) => ({
-    quotas: deps.accounting.ask({ name: "quotas" }).map((quota) => quotaView(deps, quota)),
+    quotas: deps.accounting.query({ name: "quotas" }).map((quota) => quotaView(deps, quota)),
   }),
 
   "GET /api/v1/quotas/{kind}/{name}": (deps, { params, language }) =>
     withOwner(deps, params, async (owner) => {
-      const lines = linesOf(deps, deps.accounting.ask({ name: "quota-lines", owner }));
+      const lines = linesOf(deps, deps.accounting.query({ name: "quota-lines", owner }));
       return {
         lines: lines.some(({ aside }) => aside.length > 0)
           ? await withSilentBoxes(deps, lines, language)
@@ -34,7 +34,7 @@ export const quotaHandlers: Handlers<typeof quotaRoutes, LimitsContext> = {
         ...(sheets ? { sheets } : {}),
         ...(now ? { now } : {}),
       };
-      const outcome = await deps.accounting.propose({
+      const outcome = await deps.accounting.execute({
         name: "set-quota",
         by,
         quota,
@@ -45,7 +45,7 @@ export const quotaHandlers: Handlers<typeof quotaRoutes, LimitsContext> = {
 
   "DELETE /api/v1/quotas/{kind}/{name}": (deps, { params, by }) =>
     withOwner(deps, params, async (owner) => {
-      const outcome = await deps.accounting.propose({
+      const outcome = await deps.accounting.execute({
         name: "set-quota",
         by,
         quota: { owner, limits: {}, span: "month", zone: deps.zone },
@@ -54,15 +54,15 @@ export const quotaHandlers: Handlers<typeof quotaRoutes, LimitsContext> = {
     }),
 
   "POST /api/v1/quotas/{kind}/{name}/reset": (deps, { params, by }) =>
-    withOwner(deps, params, (owner) => deps.accounting.propose({ name: "reset-quota", by, owner })),
+    withOwner(deps, params, (owner) => deps.accounting.execute({ name: "reset-quota", by, owner })),
 
   "GET /api/v1/me/quotas": (deps, { me, query }) => {
     const owner: QuotaOwner = { kind: "user", name: me.id };
-    return { lines: linesOf(deps, deps.accounting.ask({ name: "quota-lines", owner, ...query })) };
+    return { lines: linesOf(deps, deps.accounting.query({ name: "quota-lines", owner, ...query })) };
   },
 
   "GET /api/v1/me/activities": (deps, { me, query }) => {
-    const { activities, total } = deps.accounting.ask({ name: "activities-of", user: me.id, ...query });
+    const { activities, total } = deps.accounting.query({ name: "activities-of", user: me.id, ...query });
     return { activities: [...activities], total };
   },
 };

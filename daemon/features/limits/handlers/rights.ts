@@ -10,15 +10,15 @@ import type { rightRoutes } from "../routes/rights.ts";
 
 export const rightHandlers: Handlers<typeof rightRoutes> = {
   "GET /api/v1/rights": (deps) => ({
-    rights: Object.entries(deps.accounting.ask({ name: "rights" })).map(([group, row]) =>
+    rights: Object.entries(deps.accounting.query({ name: "rights" })).map(([group, row]) =>
       rightsRow(group, row),
     ),
   }),
 
   "GET /api/v1/users/{login}/rights": (deps, { params, query }) =>
     withUser(deps, params.login, ({ groups = [] }) => {
-      const rights = deps.accounting.ask({ name: "rights" });
-      const printer = query.printer && deps.accounting.ask({ name: "printer", printer: query.printer });
+      const rights = deps.accounting.query({ name: "rights" });
+      const printer = query.printer && deps.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
       return { rights: functions.map((name) => ({ function: name, ...verdict(name) })) };
     }),
@@ -29,7 +29,7 @@ export const rightHandlers: Handlers<typeof rightRoutes> = {
     if (typed !== undefined && printerGroup === undefined)
       return refuse("no-such-thing", { kind: "printer-group", name: typed });
     const where = defined({ printer, printerGroup });
-    const outcome = await deps.accounting.propose({
+    const outcome = await deps.accounting.execute({
       name: "set-right",
       by,
       group: params.group,

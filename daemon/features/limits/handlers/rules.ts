@@ -7,14 +7,14 @@ import type { ruleRoutes } from "../routes/rules.ts";
 
 export const ruleHandlers: Handlers<typeof ruleRoutes> = {
   "GET /api/v1/rules": (deps) => ({
-    now: rulesView(deps.accounting.ask({ name: "rules" })),
-    before: deps.accounting.ask({ name: "former-rules" }).map(rulesView),
+    now: rulesView(deps.accounting.query({ name: "rules" })),
+    before: deps.accounting.query({ name: "former-rules" }).map(rulesView),
   }),
 
   "POST /api/v1/rules/trial": (deps, { body }) => tryRule(deps, body.rule),
 
   "PUT /api/v1/rules": async (deps, { body, by }) => {
-    const outcome = await deps.accounting.propose({ name: "set-rules", by, zone: deps.zone, ...body });
+    const outcome = await deps.accounting.execute({ name: "set-rules", by, zone: deps.zone, ...body });
     return isRefusal(outcome) ? outcome : rulesView(outcome);
   },
 };

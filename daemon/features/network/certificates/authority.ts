@@ -41,7 +41,7 @@ export async function ownAuthority(kept: CertificateFiles, making: ServerCertifi
     `Quoin ${shortName(box).replace("quoin-", "").toUpperCase()} (${boxName})`,
     making,
   );
-  await kept.keep("authority", made);
+  await kept.saveBundle("authority", made);
   return made;
 }
 

@@ -130,7 +130,7 @@ export class Certificates {
   }
 
   /** Says whether `host` is a name of this box, without its port. */
-  knows(host: string): boolean {
+  isOwnName(host: string): boolean {
     const ordered = this.#chosen.acme?.settings.names ?? [];
     const names = [
       ...this.#parts.names(),
@@ -142,7 +142,7 @@ export class Certificates {
   }
 
   /** Says whether another authority vouches for the box under this name. */
-  isVouched(host: string): boolean {
+  hasExternalCertificate(host: string): boolean {
     return (
       this.#given !== undefined && this.#given.facts.end !== "self" && covers(this.#given.facts.names, host)
     );
@@ -159,17 +159,17 @@ export class Certificates {
   /** The network knows it under another name than it wanted: there was one already. */
   renamed(local: string): void {
     this.#local = local;
-    void this.look();
+    void this.checkNow();
   }
 
   /** Again now, and not at its turn. */
-  async look(): Promise<void> {
-    await this.#looking?.soon(); // perhaps one that began before what it is to see
-    await this.#looking?.soon();
+  async checkNow(): Promise<void> {
+    await this.#looking?.runNow(); // perhaps one that began before what it is to see
+    await this.#looking?.runNow();
   }
 
   /** Puts a certificate that an administrator brought in force; after a refusal the old one stays. */
-  async give(files: readonly Uint8Array[], passphrase: string): Promise<Refusal | undefined> {
+  async upload(files: readonly Uint8Array[], passphrase: string): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
     const given = await readGiven(files, {
       passphrase,
@@ -186,7 +186,7 @@ export class Certificates {
     if (!this.#own) return noTls;
     await this.#choose({ source: "own" });
     this.#show(undefined);
-    await Promise.all([this.#kept.forget("uploaded"), this.#kept.forget("acme")]);
+    await Promise.all([this.#kept.deleteBundle("uploaded"), this.#kept.deleteBundle("acme")]);
     return undefined;
   }
 
@@ -243,7 +243,7 @@ export class Certificates {
     );
     if (this.#own && !isMissing && !isLeft && !isDue(this.#own, clock.now())) return;
     const own = await issue(this.#authority, wanted, this.#parts);
-    await this.#kept.keep("own", own);
+    await this.#kept.saveBundle("own", own);
     this.#own = own;
     log.info("the box's own certificate is new", {
       names: wanted.dns.length,
@@ -255,14 +255,14 @@ export class Certificates {
 
   /** Its file first, then that it is meant, then the other goes: a crash between leaves one that is whole. */
   async #put(source: "uploaded" | "acme", given: Bundle, chosen: CertificateChoice): Promise<void> {
-    await this.#kept.keep(source, given);
+    await this.#kept.saveBundle(source, given);
     await this.#choose(chosen);
     this.#show(given);
-    await this.#kept.forget(source === "acme" ? "uploaded" : "acme");
+    await this.#kept.deleteBundle(source === "acme" ? "uploaded" : "acme");
   }
 
   async #choose(chosen: CertificateChoice): Promise<void> {
-    await this.#kept.choose(chosen);
+    await this.#kept.saveChoice(chosen);
     this.#chosen = chosen;
   }
 

@@ -63,15 +63,15 @@ export class CertificateFiles {
     }
   }
 
-  keep(name: BundleName, bundle: Bundle): Promise<void> {
+  saveBundle(name: BundleName, bundle: Bundle): Promise<void> {
     return replaceFile(this.#path(`${name}.pem`), fileOf(bundle));
   }
 
-  choose(chosen: CertificateChoice): Promise<void> {
+  saveChoice(chosen: CertificateChoice): Promise<void> {
     return replaceFile(this.#path("chosen.json"), JSON.stringify(chosen));
   }
 
-  forget(name: BundleName): Promise<void> {
+  deleteBundle(name: BundleName): Promise<void> {
     return rm(this.#path(`${name}.pem`), { force: true });
   }
 

@@ -11,7 +11,7 @@ export const certificateHandlers: Handlers<typeof certificateRoutes, NetworkCont
 
   "PUT /api/v1/certificate": async (deps, { body, language }) => {
     const files = body.files.map((file) => Buffer.from(file, "base64"));
-    return (await deps.certificates.give(files, body.passphrase)) ?? view(deps, language);
+    return (await deps.certificates.upload(files, body.passphrase)) ?? view(deps, language);
   },
 
   "DELETE /api/v1/certificate": async (deps, { language }) =>

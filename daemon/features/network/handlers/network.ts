@@ -30,7 +30,7 @@ export const networkHandlers: Handlers<typeof networkRoutes, NetworkContext> = {
   "POST /api/v1/network/trial": async (deps, { body, language }) => {
     const { network, accounting } = deps;
     const boxAddresses = (): string[] =>
-      accounting.ask({ name: "boxes" }).flatMap(({ addresses = [], removed }) => (removed ? [] : addresses));
+      accounting.query({ name: "boxes" }).flatMap(({ addresses = [], removed }) => (removed ? [] : addresses));
     const tried = await {
       name: () => network.tryName(body.what, body.server),
       time: () => network.tryTime(body.what),

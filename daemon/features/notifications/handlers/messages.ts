@@ -12,18 +12,18 @@ import type { Core } from "../../../core.ts";
 export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
   "GET /api/v1/me/messages": (deps, { me, language }) => {
     const messages = deps.accounting
-      .ask({ name: "messages", user: me.id })
+      .query({ name: "messages", user: me.id })
       .filter((message) => isFresh(message, deps.clock.now()));
     return { messages: messages.map((message) => ({ ...message, sentence: told(deps, language, message) })) };
   },
 
   "DELETE /api/v1/me/messages/{message}": (deps, { me, params, by }) =>
-    deps.accounting.propose({ name: "confirm-message", by, user: me.id, message: params.message }),
+    deps.accounting.execute({ name: "confirm-message", by, user: me.id, message: params.message }),
 
   "GET /api/v1/me/notices": (deps, { me }) => noticesOf(deps, me),
 
   "PUT /api/v1/me/notices": async (deps, { me, body: { event, notice, mail }, by }) => {
-    const user = await deps.accounting.propose({
+    const user = await deps.accounting.execute({
       name: "choose-notice",
       by,
       user: me.id,
@@ -36,7 +36,7 @@ export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
 };
 
 function noticesOf({ accounting, mailer }: Core, { notices = {}, mailed = [], email }: User) {
-  const usual = accounting.ask({ name: "notices" })?.events ?? {};
+  const usual = accounting.query({ name: "notices" })?.events ?? {};
   return {
     events: noticeEvents.map((event) => ({
       event,

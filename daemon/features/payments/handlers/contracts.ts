@@ -15,7 +15,7 @@ export const contractHandlers: Handlers<typeof contractRoutes, PaymentsContext> 
     const origin = publicOrigin(deps);
     return {
       contracts: deps.accounting
-        .ask({ name: "payment-contracts" })
+        .query({ name: "payment-contracts" })
         .map((contract) => contractView(deps, contract, origin)),
       providers: Object.entries(paymentProviders).map(([name, provider]) =>
         providerView(deps, name, provider, language),

@@ -9,7 +9,7 @@ import { findingView } from "../views.ts";
 
 export const paymentFindingHandlers: Handlers<typeof paymentFindingRoutes, PaymentsContext> = {
   "GET /api/v1/payment-findings": (deps, { query: { limit } }) => {
-    const findings = deps.accounting.ask({ name: "payment-findings" });
+    const findings = deps.accounting.query({ name: "payment-findings" });
     return {
       findings: findings.slice(0, limit).map((finding) => findingView(deps, finding)),
       total: findings.length,
@@ -19,7 +19,7 @@ export const paymentFindingHandlers: Handlers<typeof paymentFindingRoutes, Payme
   "POST /api/v1/payment-findings/{finding}/settlement": {
     measure: (deps, { params, body }) => {
       const amount =
-        body.amount ?? deps.accounting.ask({ name: "payment-finding", id: params.finding })?.amount;
+        body.amount ?? deps.accounting.query({ name: "payment-finding", id: params.finding })?.amount;
       return body.login === undefined || amount === undefined
         ? undefined
         : creditOf(deps, body.login, amount);
@@ -27,12 +27,12 @@ export const paymentFindingHandlers: Handlers<typeof paymentFindingRoutes, Payme
     amount: ({ accounting }, { params, body }) =>
       body.login === undefined
         ? 0
-        : (body.amount ?? accounting.ask({ name: "payment-finding", id: params.finding })?.amount ?? 0),
+        : (body.amount ?? accounting.query({ name: "payment-finding", id: params.finding })?.amount ?? 0),
     handle: (deps, { params: { finding }, body: { login, amount, reason }, by }) => {
       const { accounting } = deps;
-      const user = login === undefined ? undefined : accounting.ask({ name: "user-by-login", login });
+      const user = login === undefined ? undefined : accounting.query({ name: "user-by-login", login });
       if (login !== undefined && !user) return noSuchUser(login);
-      return accounting.propose({
+      return accounting.execute({
         name: "settle-payment-finding",
         by,
         finding,

@@ -57,8 +57,8 @@ export const paymentHandlers: Handlers<typeof paymentRoutes, PaymentsContext> = 
     payments: deps.payments.records
       .listOf(me.id, mostMine)
       .map((payment) => myPaymentView(deps, payment, deps.clock.now())),
-    coins: deps.accounting.ask({ name: "tills" }).some(({ till }) => till.automatic),
-    transfers: deps.accounting.ask({ name: "transfers" }),
+    coins: deps.accounting.query({ name: "tills" }).some(({ till }) => till.automatic),
+    transfers: deps.accounting.query({ name: "transfers" }),
   }),
 
   "POST /api/v1/me/payments": async (deps, { me, body: { contract, amount }, browser, language }) => {

@@ -150,7 +150,7 @@ export const payfip: PaymentProvider = {
       optional: true,
     },
   ],
-  least: () => minorUnit(0),
+  minAmount: () => minorUnit(0),
   // Tests and the activation take whole euros only.
   step: (_currency, mode) => minorUnit(mode === "live" ? decimals : 0),
   currencies: ["EUR"],
@@ -159,7 +159,7 @@ export const payfip: PaymentProvider = {
   registersAddress: false,
   modeOf,
 
-  begin: async (tools, account, order) => {
+  createCheckout: async (tools, account, order) => {
     const { mel = "" } = account;
     const { email = "" } = order;
     const address = email.length >= 6 && email.length <= 80 ? email : mel;
@@ -173,7 +173,7 @@ export const payfip: PaymentProvider = {
     return { page: `${baseOf(account)}/tpa/paiementws.web?idop=${encodeURIComponent(reference)}`, reference };
   },
 
-  ask: async (tools, account, { id, reference }) => {
+  fetchStatus: async (tools, account, { id, reference }) => {
     try {
       return readResult(
         await call(tools, account, "recupererDetailPaiementSecurise", { idOp: reference }),

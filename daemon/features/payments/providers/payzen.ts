@@ -126,7 +126,7 @@ export const payzen: PaymentProvider = {
       optional: true,
     },
   ],
-  least: (currency) => money(Math.max(5_000, stepOf(currency))),
+  minAmount: (currency) => money(Math.max(5_000, stepOf(currency))),
   step: stepOf,
   currencies: payzenCurrencies,
   openMs: 30 * 60_000,
@@ -134,7 +134,7 @@ export const payzen: PaymentProvider = {
   registersAddress: true,
   modeOf,
 
-  begin: async (tools, account, { payment, amount, currency, email, language, until, back }) => {
+  createCheckout: async (tools, account, { payment, amount, currency, email, language, until, back }) => {
     const link = await call(tools, account, "Charge/CreatePaymentOrder", {
       amount: toMinorUnits(amount, payzenDecimals(currency)),
       currency,
@@ -155,7 +155,7 @@ export const payzen: PaymentProvider = {
     return { page, reference };
   },
 
-  ask: async (tools, account, { id, reference }) => {
+  fetchStatus: async (tools, account, { id, reference }) => {
     const order = await fetchOrder(tools, account, id);
     if (order && order.state !== "open") return order;
     const state = await fetchLinkState(tools, account, reference);

@@ -224,14 +224,14 @@ export const stripe: PaymentProvider = {
       optional: true,
     },
   ],
-  least: stripeLeast,
+  minAmount: stripeLeast,
   step: stripeStep,
   openMs,
   proof: "signature",
   registersAddress: true,
   modeOf: ({ key = "" }) => (/^(sk|rk)_live_/.test(key) ? "live" : "test"),
 
-  begin: async (tools, account, order) => {
+  createCheckout: async (tools, account, order) => {
     const session = await createSession(tools, account, order).catch((error: unknown) => {
       if (!(error instanceof ProviderRefused) || error.code !== "email_invalid") throw error;
       // Stripe's page asks for another address.
@@ -244,7 +244,7 @@ export const stripe: PaymentProvider = {
     return { page, reference };
   },
 
-  ask: async (tools, account, { id, reference }) => {
+  fetchStatus: async (tools, account, { id, reference }) => {
     if (reference === "") return searchPayment(tools, account, id);
     const expand = "expand[]=payment_intent.latest_charge&expand[]=payment_intent.latest_charge.refunds";
     const session = await call(

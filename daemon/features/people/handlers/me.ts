@@ -15,7 +15,7 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
   "GET /api/v1/me": (deps, { me }) => meView(deps, me),
 
   "PATCH /api/v1/me": async (deps, { me, body, by }) => {
-    const user = await deps.accounting.propose({ name: "change-user", by, user: me.id, change: body });
+    const user = await deps.accounting.execute({ name: "change-user", by, user: me.id, change: body });
     return isRefusal(user) ? user : meView(deps, user);
   },
 
@@ -27,7 +27,7 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
     const proved = await deps.signIn.byPassword(me.login, body.before, browser.address);
     if (isRefusal(proved)) return proved;
     const password = await deps.secrets.hashSecret(body.password);
-    const user = await deps.accounting.propose({
+    const user = await deps.accounting.execute({
       name: "change-user",
       by,
       user: me.id,
@@ -45,28 +45,28 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
 
   "PUT /api/v1/me/pin": async (deps, { me, body, by }) => {
     const pin = await deps.secrets.hashSecret(body.pin);
-    const user = await deps.accounting.propose({ name: "change-user", by, user: me.id, change: { pin } });
+    const user = await deps.accounting.execute({ name: "change-user", by, user: me.id, change: { pin } });
     return isRefusal(user) ? user : meView(deps, user);
   },
 
   "GET /api/v1/me/browsers": (deps, { me, session }) => ({
     browsers: deps.accounting
-      .ask({ name: "sessions", user: me.id })
+      .query({ name: "sessions", user: me.id })
       .map(({ user: _user, ...browser }) => ({ ...browser, current: browser.id === session.id })),
   }),
 
   "DELETE /api/v1/me/browsers/{browser}": (deps, { me, params, by }) => {
-    const session = deps.accounting.ask({ name: "session", id: params.browser });
+    const session = deps.accounting.query({ name: "session", id: params.browser });
     if (session?.user !== me.id) return refuse("no-such-thing", { kind: "session", name: params.browser });
-    return deps.accounting.propose({ name: "end-session", by, hash: session.id });
+    return deps.accounting.execute({ name: "end-session", by, hash: session.id });
   },
 
   "GET /api/v1/me/printers": async (deps, { me }) => {
     const printers = deps.printers.conditions();
-    const queues = deps.accounting.ask({ name: "queues" });
+    const queues = deps.accounting.query({ name: "queues" });
     // Printers that are only counted take no documents.
     const used = deps.accounting
-      .ask({ name: "printers" })
+      .query({ name: "printers" })
       .filter(
         ({ name, uri }) =>
           !uri.startsWith("counted:") && queues.some((queue) => queue.printers.includes(name)),
@@ -86,5 +86,5 @@ const directoryOf = ({ accounting }: Core, { password, sources = [] }: User): So
   password !== undefined
     ? undefined
     : sources
-        .map(({ name }) => accounting.ask({ name: "source", source: name }))
+        .map(({ name }) => accounting.query({ name: "source", source: name }))
         .find((source) => source?.kind === "directory");

@@ -10,8 +10,8 @@ export const myCardHandlers: Handlers<typeof myCardRoutes, PeopleContext> = {
     const reading = deps.cardReading.of(me.id);
     const ends = reading?.number === undefined ? {} : { ends: cardOf(deps, reading.number).ends };
     return {
-      cards: [...deps.accounting.ask({ name: "cards", user: me.id })],
-      terminals: deps.accounting.ask({ name: "terminals" }).map(({ name }) => name),
+      cards: [...deps.accounting.query({ name: "cards", user: me.id })],
+      terminals: deps.accounting.query({ name: "terminals" }).map(({ name }) => name),
       ...(reading ? { reading: { terminal: reading.terminal, ...ends } } : {}),
     };
   },
@@ -26,13 +26,13 @@ export const myCardHandlers: Handlers<typeof myCardRoutes, PeopleContext> = {
   },
 
   "DELETE /api/v1/me/cards/{card}": async (deps, { me, params, by }) => {
-    const user = await deps.accounting.propose({ name: "remove-card", by, user: me.id, index: params.card });
+    const user = await deps.accounting.execute({ name: "remove-card", by, user: me.id, index: params.card });
     return isRefusal(user) ? user : { done: true };
   },
 
   "POST /api/v1/me/cards/reading": (deps, { me, body }) => {
     const { terminal } = body;
-    if (!deps.accounting.ask({ name: "terminal", terminal }))
+    if (!deps.accounting.query({ name: "terminal", terminal }))
       return refuse("no-such-thing", { kind: "terminal", name: terminal });
     return deps.cardReading.begin(me.id, terminal)
       ? { done: true }

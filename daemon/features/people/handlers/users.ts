@@ -23,7 +23,7 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
     const { name, ...person } = body;
     return viewed(
       deps,
-      await deps.accounting.propose({
+      await deps.accounting.execute({
         name: "add-user",
         by,
         user,
@@ -40,7 +40,7 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
     if (isRefusal(wanted)) return wanted;
     const unit = unitAsked(query);
     if (isRefusal(unit)) return unit;
-    const { users, total, next } = deps.accounting.ask({
+    const { users, total, next } = deps.accounting.query({
       name: "people",
       ...wanted,
       ...unit,
@@ -64,13 +64,13 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return viewed(
         deps,
-        await deps.accounting.propose({ name: "change-user", by, user: user.id, change, ...seen }),
+        await deps.accounting.execute({ name: "change-user", by, user: user.id, change, ...seen }),
       );
     }),
 
   // Closes a user by their exact login: an act that cannot be undone must not hit a guessed one.
   "DELETE /api/v1/users/{login}": async (deps, { params, query, by }) => {
-    const user = deps.accounting.ask({ name: "user-by-login", login: params.login });
+    const user = deps.accounting.query({ name: "user-by-login", login: params.login });
     return user
       ? viewed(deps, await closePerson(deps.accounting, user, by, query.reason))
       : noSuchUser(params.login);
@@ -81,14 +81,14 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
 
   "GET /api/v1/users/{login}/cards": (deps, { params }) =>
     withUser(deps, params.login, (user) => ({
-      cards: [...deps.accounting.ask({ name: "cards", user: user.id })],
+      cards: [...deps.accounting.query({ name: "cards", user: user.id })],
     })),
 
   "DELETE /api/v1/users/{login}/cards/{card}": (deps, { params, by }) =>
     withUser(deps, params.login, async (user) =>
       viewed(
         deps,
-        await deps.accounting.propose({ name: "remove-card", by, user: user.id, index: params.card }),
+        await deps.accounting.execute({ name: "remove-card", by, user: user.id, index: params.card }),
       ),
     ),
 
@@ -96,7 +96,7 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
     withUser(deps, params.login, async (user) =>
       viewed(
         deps,
-        await deps.accounting.propose({
+        await deps.accounting.execute({
           name: "remove-card",
           by,
           user: user.id,
@@ -110,7 +110,7 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       const index = deps.secrets.codeIndex(body.code);
       return viewed(
         deps,
-        await deps.accounting.propose({
+        await deps.accounting.execute({
           name: "set-code",
           by,
           user: user.id,
@@ -125,14 +125,14 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       const pin = await deps.secrets.hashSecret(body.pin);
       return viewed(
         deps,
-        await deps.accounting.propose({ name: "change-user", by, user: user.id, change: { pin } }),
+        await deps.accounting.execute({ name: "change-user", by, user: user.id, change: { pin } }),
       );
     }),
 
   "PUT /api/v1/users/{login}/password": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const password = await deps.secrets.hashSecret(body.password);
-      const outcome = await deps.accounting.propose({
+      const outcome = await deps.accounting.execute({
         name: "change-user",
         by,
         user: user.id,
@@ -147,7 +147,7 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
     withUser(deps, params.login, async (user) => {
       const token = deps.secrets.newToken();
       const hash = deps.secrets.tokenHash(token);
-      const outcome = await deps.accounting.propose({
+      const outcome = await deps.accounting.execute({
         name: "add-queue-token",
         by,
         user: user.id,
@@ -159,9 +159,9 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
 
   "DELETE /api/v1/queue-tokens/{token}": (deps, { params, by }) => {
     const hash = deps.secrets.tokenHash(params.token);
-    const user = deps.accounting.ask({ name: "user-by-token", hash });
+    const user = deps.accounting.query({ name: "user-by-token", hash });
     if (!user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
-    return deps.accounting.propose({ name: "remove-queue-token", by, user: user.id, hash });
+    return deps.accounting.execute({ name: "remove-queue-token", by, user: user.id, hash });
   },
 };
 

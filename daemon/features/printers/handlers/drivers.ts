@@ -13,5 +13,5 @@ export const driverHandlers: Handlers<typeof driverRoutes, PrintersContext> = {
   "GET /api/v1/overruns": (deps) => ({ overruns: listOverruns(deps) }),
 
   "DELETE /api/v1/overruns/{job}": ({ accounting }, { params, by }) =>
-    accounting.propose({ name: "clear-overrun", job: params.job as JobId, by }),
+    accounting.execute({ name: "clear-overrun", job: params.job as JobId, by }),
 };

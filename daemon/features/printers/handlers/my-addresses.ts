@@ -7,12 +7,12 @@ import { addPersonalAddress } from "../addresses.ts";
 export const myAddressHandlers: Handlers<typeof myAddressRoutes, PrintersContext> = {
   "GET /api/v1/me/addresses": ({ accounting }, { me }) => ({
     addresses: accounting
-      .ask({ name: "queue-tokens", user: me.id })
+      .query({ name: "queue-tokens", user: me.id })
       .map(({ user: _user, ...address }) => address),
   }),
 
   "POST /api/v1/me/addresses": (deps, { me, body, by }) => addPersonalAddress(deps, me, body, by),
 
   "DELETE /api/v1/me/addresses/{address}": ({ accounting }, { me, params, by }) =>
-    accounting.propose({ name: "remove-queue-token", by, user: me.id, hash: params.address }),
+    accounting.execute({ name: "remove-queue-token", by, user: me.id, hash: params.address }),
 };

@@ -7,7 +7,7 @@ import { priceView } from "../views.ts";
 
 export const priceHandlers: Handlers<typeof priceRoutes> = {
   "GET /api/v1/prices": (deps) => ({
-    prices: deps.accounting.ask({ name: "prices" }).map((profile) => priceView(deps, profile)),
+    prices: deps.accounting.query({ name: "prices" }).map((profile) => priceView(deps, profile)),
   }),
 
   "PUT /api/v1/prices/{price}": async (deps, { params, body, by }) => {
@@ -15,7 +15,7 @@ export const priceHandlers: Handlers<typeof priceRoutes> = {
     const seen = version === undefined ? {} : { version };
     const from =
       day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, deps.zone) } as const);
-    const outcome = await deps.accounting.propose({
+    const outcome = await deps.accounting.execute({
       name: "set-price",
       by,
       profile: { name: params.price, ...prices, ...from },
@@ -25,8 +25,8 @@ export const priceHandlers: Handlers<typeof priceRoutes> = {
   },
 
   "DELETE /api/v1/prices/{price}": (deps, { params, by }) => {
-    const printers = deps.accounting.ask({ name: "printers" }).filter(({ price }) => price === params.price);
-    return deps.accounting.propose({
+    const printers = deps.accounting.query({ name: "printers" }).filter(({ price }) => price === params.price);
+    return deps.accounting.execute({
       name: "remove-price",
       by,
       price: params.price,

@@ -13,21 +13,21 @@ export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = 
   "GET /api/v1/printers": async (deps) => {
     const conditions = deps.printers.conditions();
     return {
-      printers: deps.accounting.ask({ name: "printers" }).map((printer) => printerView(printer, conditions)),
+      printers: deps.accounting.query({ name: "printers" }).map((printer) => printerView(printer, conditions)),
     };
   },
 
   "GET /api/v1/printers/{printer}": (deps, { params }) => findPrinterView(deps, params.printer),
 
   "GET /api/v1/printers/{printer}/unexplained": async (deps, { params }) => {
-    const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
+    const printer = deps.accounting.query({ name: "printer", printer: params.printer });
     if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
     const days = await unexplained(deps, printer);
     return { counted: days !== undefined, days: [...(days ?? [])] };
   },
 
   "GET /api/v1/printers/{printer}/ways-in": async (deps, { params }) => {
-    const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
+    const printer = deps.accounting.query({ name: "printer", printer: params.printer });
     if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
     return { open: [...(await deps.printers.openPorts(printer))] };
   },
@@ -46,12 +46,12 @@ export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = 
   "DELETE /api/v1/printers/{printer}": (deps, { params, by }) => removePrinter(deps, params.printer, by),
 
   "POST /api/v1/printers/{printer}/test-page": (deps, { params, by }) =>
-    deps.accounting.ask({ name: "printer", printer: params.printer })
+    deps.accounting.query({ name: "printer", printer: params.printer })
       ? deps.printers.testPage(params.printer, by)
       : refuse("no-such-thing", { kind: "printer", name: params.printer }),
 
   "POST /api/v1/printers/{printer}/calibration": async (deps, { params }) => {
-    if (!deps.accounting.ask({ name: "printer", printer: params.printer }))
+    if (!deps.accounting.query({ name: "printer", printer: params.printer }))
       return refuse("no-such-thing", { kind: "printer", name: params.printer });
     const counting = await deps.printers.calibrate(params.printer);
     return isRefusal(counting) ? counting : findPrinterView(deps, params.printer);
@@ -62,7 +62,7 @@ function findPrinterView(
   { accounting, printers }: PrintersContext,
   name: PrinterName,
 ): PrinterView | Refusal {
-  const printer = accounting.ask({ name: "printer", printer: name });
+  const printer = accounting.query({ name: "printer", printer: name });
   return printer
     ? printerView(printer, printers.conditions())
     : refuse("no-such-thing", { kind: "printer", name });

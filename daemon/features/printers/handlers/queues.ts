@@ -10,7 +10,7 @@ import { queueAddresses } from "../addresses.ts";
 export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
   "GET /api/v1/queues": async (deps) => {
     const { ipp } = deps.addresses();
-    return { queues: deps.accounting.ask({ name: "queues" }).map((queue) => queueView(deps, queue, ipp)) };
+    return { queues: deps.accounting.query({ name: "queues" }).map((queue) => queueView(deps, queue, ipp)) };
   },
 
   "PUT /api/v1/queues/{queue}": async (deps, { params, body, by }) => {
@@ -29,7 +29,7 @@ export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
   "GET /api/v1/queues/addresses": async (deps) => ({ queues: await queueAddresses(deps) }),
 
   "DELETE /api/v1/queues/{queue}": ({ accounting }, { params: { queue }, query, by }) =>
-    query.ifEmpty && accounting.ask({ name: "jobs", queue }).length > 0
+    query.ifEmpty && accounting.query({ name: "jobs", queue }).length > 0
       ? refuse("still-in-use", { kind: "queue", name: queue })
-      : accounting.propose({ name: "remove-queue", by, queue }),
+      : accounting.execute({ name: "remove-queue", by, queue }),
 };

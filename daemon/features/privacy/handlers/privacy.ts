@@ -12,7 +12,7 @@ export const privacyHandlers: Handlers<typeof privacyRoutes, PrivacyContext> = {
   "GET /api/v1/privacy": (deps) => view(deps),
 
   "PATCH /api/v1/privacy": async (deps, { body, by }) => {
-    const changed = await deps.accounting.propose({ name: "set-retention", by, retention: body });
+    const changed = await deps.accounting.execute({ name: "set-retention", by, retention: body });
     if (isRefusal(changed)) return changed;
     deps.privacy.applySoon();
     return view(deps);
@@ -30,11 +30,11 @@ export const privacyHandlers: Handlers<typeof privacyRoutes, PrivacyContext> = {
 
   "GET /api/v1/me/data": (deps, { me, language }) => fileOf(deps, me, language),
 
-  "GET /api/v1/me/privacy": ({ accounting }) => ({ titles: accounting.ask({ name: "retention" }).titles }),
+  "GET /api/v1/me/privacy": ({ accounting }) => ({ titles: accounting.query({ name: "retention" }).titles }),
 };
 
 async function view({ accounting, privacy }: PrivacyContext): Promise<PrivacyView> {
-  return { ...accounting.ask({ name: "retention" }), clear: await privacy.clearRows() };
+  return { ...accounting.query({ name: "retention" }), clear: await privacy.clearRows() };
 }
 
 /** Its name holds no letters that a header cannot. */

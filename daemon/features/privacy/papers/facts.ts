@@ -32,19 +32,19 @@ export function registerFacts(deps: Core): RegisterFacts {
   return {
     ...common(deps),
     ...exchangesOf(deps),
-    people: accounting.ask({ name: "user-count" }),
-    boxes: accounting.ask({ name: "boxes" }).length,
+    people: accounting.query({ name: "user-count" }),
+    boxes: accounting.query({ name: "boxes" }).length,
     clouds: clouds.nextcloud === undefined ? [] : [named("Nextcloud", clouds.nextcloud)],
     mailToPrint: mailToPrint.address !== undefined,
     visits: visits.open,
     holdHours: spool.holdHours,
     keepPrintedHours: spool.keepPrintedHours,
-    retention: accounting.ask({ name: "retention" }),
+    retention: accounting.query({ name: "retention" }),
     safePages: listen.https !== undefined,
     safePrinting: listen.ipps !== undefined,
     openWays: openWaysOf(deps),
     secondFactor: people.secondFactor,
-    alwaysHeld: accounting.ask({ name: "queues" }).every(({ mode }) => mode === "pull"),
+    alwaysHeld: accounting.query({ name: "queues" }).every(({ mode }) => mode === "pull"),
   };
 }
 
@@ -61,24 +61,24 @@ type Exchanges =
 /** Senders and receivers of personal data. */
 function exchangesOf({ accounting, settings, clock }: Core): Pick<RegisterFacts, Exchanges> {
   const { mail, scans } = settings.config;
-  const { scanners, folder } = accounting.ask({ name: "scanning" });
+  const { scanners, folder } = accounting.query({ name: "scanning" });
   const server = folder?.path.split("/").find((part) => part !== "");
   return {
-    directories: accounting.ask({ name: "sources" }).map(({ name, title = name }) => title),
+    directories: accounting.query({ name: "sources" }).map(({ name, title = name }) => title),
     signInServices: accounting
-      .ask({ name: "providers" })
+      .query({ name: "providers" })
       .filter(({ offered }) => offered)
       .map(({ name, title = name, address }) => named(title, address)),
     paymentProviders: accounting
-      .ask({ name: "payment-contracts" })
+      .query({ name: "payment-contracts" })
       .filter(({ offered }) => offered)
       .map(({ provider }) => provider),
     mailServers: [mail, mail.second, mail.third].flatMap(({ server: name }) => name ?? []),
-    webhooks: [...new Set(accounting.ask({ name: "webhooks" }).map(({ url }) => hostOf(url)))],
+    webhooks: [...new Set(accounting.query({ name: "webhooks" }).map(({ url }) => hostOf(url)))],
     programs: accounting
-      .ask({ name: "api-keys" })
+      .query({ name: "api-keys" })
       .flatMap(({ name, endsAt = Infinity }) => (endsAt > clock.now() ? [name] : [])),
-    mailsReports: accounting.ask({ name: "report-mails" }).length > 0,
+    mailsReports: accounting.query({ name: "report-mails" }).length > 0,
     ...(scanners.length > 0
       ? {
           scans: {

@@ -10,7 +10,7 @@ import { sendReportNow } from "../report-mails.ts";
 export const reportMailHandlers: Handlers<typeof reportMailRoutes, ReportsContext> = {
   "GET /api/v1/report-mails": (deps) => ({
     ready: deps.mailer.isSetUp,
-    mails: deps.accounting.ask({ name: "report-mails" }).map(viewOf),
+    mails: deps.accounting.query({ name: "report-mails" }).map(viewOf),
   }),
 
   "POST /api/v1/report-mails": async (deps, { body, by, language }) => {
@@ -25,15 +25,15 @@ export const reportMailHandlers: Handlers<typeof reportMailRoutes, ReportsContex
       ...body,
       ...recipients,
     };
-    const outcome = await deps.accounting.propose({ name: "set-report-mail", by, mail });
+    const outcome = await deps.accounting.execute({ name: "set-report-mail", by, mail });
     return isRefusal(outcome) ? outcome : viewOf(outcome);
   },
 
   "DELETE /api/v1/report-mails/{mail}": (deps, { params, by }) =>
-    deps.accounting.propose({ name: "remove-report-mail", by, mail: params.mail }),
+    deps.accounting.execute({ name: "remove-report-mail", by, mail: params.mail }),
 
   "POST /api/v1/report-mails/{mail}/send": async (deps, { params }) => {
-    const mail = deps.accounting.ask({ name: "report-mails" }).find(({ id }) => id === params.mail);
+    const mail = deps.accounting.query({ name: "report-mails" }).find(({ id }) => id === params.mail);
     if (!mail) return refuse("no-such-thing", { kind: "report", name: params.mail });
     return sendReportNow(deps, mail);
   },

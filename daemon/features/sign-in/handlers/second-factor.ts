@@ -12,8 +12,8 @@ const isFirstFactor = ({ secondFactors }: SignInContext, { me }: { readonly me: 
 
 export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInContext> = {
   "GET /api/v1/me/second-factor": ({ accounting, asksSecondFactor }, { me }) => {
-    const factor = accounting.ask({ name: "second-factor", user: me.id });
-    const roles = accounting.ask({ name: "user", id: me.id })?.roles ?? [];
+    const factor = accounting.query({ name: "second-factor", user: me.id });
+    const roles = accounting.query({ name: "user", id: me.id })?.roles ?? [];
     return {
       on: factor !== undefined,
       recovery: factor?.recovery.length ?? 0,
@@ -41,19 +41,19 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInCon
 
   "POST /api/v1/me/second-factor/remove": async (deps, { me, body, by }) =>
     (await deps.secondFactors.check(me, body.code)) ??
-    deps.accounting.propose({ name: "remove-second-factor", by, user: me.id }),
+    deps.accounting.execute({ name: "remove-second-factor", by, user: me.id }),
 
   "DELETE /api/v1/users/{login}/second-factor": {
     needsFreshProof: ({ accounting }, { params, me }) => {
-      const user = accounting.ask({ name: "user-by-name", typed: params.login });
+      const user = accounting.query({ name: "user-by-name", typed: params.login });
       return user !== undefined && user.id !== me?.id;
     },
     handle: (deps, { params, me, by }) => {
-      const user = deps.accounting.ask({ name: "user-by-name", typed: params.login });
+      const user = deps.accounting.query({ name: "user-by-name", typed: params.login });
       if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
       // One's own goes with one of its codes.
       if (user.id === me?.id) return refuse("second-factor-needed");
-      return deps.accounting.propose({ name: "remove-second-factor", by, user: user.id });
+      return deps.accounting.execute({ name: "remove-second-factor", by, user: user.id });
     },
   },
 };

@@ -40,7 +40,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes, SignInContext> = {
       certificates.publicName === undefined
         ? []
         : accounting
-            .ask({ name: "providers" })
+            .query({ name: "providers" })
             .filter(({ offered }) => offered)
             .map(({ name, title = name }) => ({ name, title })),
   }),
@@ -50,7 +50,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes, SignInContext> = {
   "DELETE /api/v1/session": async (deps, { me, by, session, browser }) => {
     browser.forget("session");
     deps.present.left(browser.address, me.id);
-    const ended = await deps.accounting.propose({ name: "end-session", by, hash: session.id });
+    const ended = await deps.accounting.execute({ name: "end-session", by, hash: session.id });
     const origin = session.provider === undefined || isRefusal(ended) ? undefined : publicOrigin(deps);
     const next =
       session.provider && origin && (await deps.providers.signOutAddress(session.provider, origin));

@@ -12,7 +12,7 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInC
   "GET /api/v1/sign-in-services": async (deps) => {
     const origin = publicOrigin(deps);
     return {
-      services: deps.accounting.ask({ name: "providers" }).map((provider) => serviceView(provider, origin)),
+      services: deps.accounting.query({ name: "providers" }).map((provider) => serviceView(provider, origin)),
     };
   },
 
@@ -27,7 +27,7 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInC
   "GET /api/v1/sign-in-services/{service}/trial": ({ providers, accounting }, { browser }) => {
     const trial = providers.trialOf(browser.shown("sign-in") ?? "");
     if (!trial) return refuse("sign-in-over");
-    const user = trial.user && accounting.ask({ name: "user", id: trial.user });
+    const user = trial.user && accounting.query({ name: "user", id: trial.user });
     return {
       named: trial.named,
       facts: Object.entries(trial.facts).map(([name, values]) => ({ name, values: [...values] })),

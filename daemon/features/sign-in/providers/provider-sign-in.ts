@@ -42,7 +42,7 @@ export interface SignInTrial {
 }
 
 interface Parts {
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal" | "tokenHash">;
   readonly http: HttpClient;
   readonly clock: Clock;
@@ -79,7 +79,7 @@ export class ProviderSignIn {
     asked: { readonly purpose: SignInPurpose; readonly token: string; readonly origin: string },
   ): Promise<string | Refusal> {
     const { accounting, secrets, clock } = this.#parts;
-    const provider = accounting.ask({ name: "provider", provider: name });
+    const provider = accounting.query({ name: "provider", provider: name });
     if (!provider || (!provider.offered && asked.purpose !== "trial")) return refuse("provider-off");
     const at = clock.now();
     const state = writeState(secrets, name, {
@@ -103,9 +103,9 @@ export class ProviderSignIn {
   /** Checks an answer and records whom it proves. Only a voter may. */
   async check(received: ReceivedAnswer): Promise<{ readonly done: true } | Refusal> {
     const { accounting } = this.#parts;
-    const provider = accounting.ask({ name: "provider", provider: received.provider });
+    const provider = accounting.query({ name: "provider", provider: received.provider });
     const state = this.stateOf(received);
-    if (!provider || !state || accounting.ask({ name: "sign-in", id: state.id }))
+    if (!provider || !state || accounting.query({ name: "sign-in", id: state.id }))
       return refuse("sign-in-over");
     if (!provider.offered && state.purpose !== "trial") return refuse("provider-off");
     let person: ProvenPerson | Refusal;
@@ -128,18 +128,18 @@ export class ProviderSignIn {
     const { accounting, secrets, clock } = this.#parts;
     const id = secrets.tokenHash(token);
     // Another box recorded it a moment ago: this one's copy follows.
-    for (let waited = 0; waited < lagMs && !accounting.ask({ name: "sign-in", id }); waited += lookEveryMs)
+    for (let waited = 0; waited < lagMs && !accounting.query({ name: "sign-in", id }); waited += lookEveryMs)
       await clock.sleep(lookEveryMs);
-    const answer = accounting.ask({ name: "sign-in", id });
+    const answer = accounting.query({ name: "sign-in", id });
     if (!answer || answer.used || answer.trial !== undefined || answer.proof !== secrets.tokenHash(proof))
       return refuse("sign-in-over");
-    const user = answer.user === undefined ? undefined : accounting.ask({ name: "user", id: answer.user });
+    const user = answer.user === undefined ? undefined : accounting.query({ name: "user", id: answer.user });
     return user ? { user, signIn: id } : refuse("provider-unknown-person", { login: answer.named });
   }
 
   trialOf(token: string): SignInTrial | undefined {
     const { accounting, secrets } = this.#parts;
-    const answer = accounting.ask({ name: "sign-in", id: secrets.tokenHash(token) });
+    const answer = accounting.query({ name: "sign-in", id: secrets.tokenHash(token) });
     const facts = answer?.trial === undefined ? undefined : secrets.unseal(answer.trial);
     return answer && facts !== undefined
       ? { named: answer.named, facts: JSON.parse(facts) as PersonFacts, ...defined({ user: answer.user }) }
@@ -152,7 +152,7 @@ export class ProviderSignIn {
     message: SignOutMessage,
     origin: string,
   ): Promise<EndedSessions | Refusal | undefined> {
-    const provider = this.#parts.accounting.ask({ name: "provider", provider: name });
+    const provider = this.#parts.accounting.query({ name: "provider", provider: name });
     if (!provider) return undefined;
     try {
       const ended = await this.#protocols[provider.kind].ended(this.#lasting(provider, origin), message);
@@ -166,17 +166,17 @@ export class ProviderSignIn {
   async #endTicket(provider: ProviderName, ticket: string): Promise<void> {
     const { accounting, secrets } = this.#parts;
     const by = { kind: "box", name: "sign-in" } as const;
-    for (const { id } of accounting.ask({
+    for (const { id } of accounting.query({
       name: "sessions-of-ticket",
       provider,
       ticket: secrets.tokenHash(ticket),
     }))
-      await accounting.propose({ name: "end-session", by, hash: id });
+      await accounting.execute({ name: "end-session", by, hash: id });
   }
 
   /** Page that ends the session at the provider, too; undefined: it has none, or does not answer. */
   async signOutAddress(name: ProviderName, origin: string): Promise<string | undefined> {
-    const provider = this.#parts.accounting.ask({ name: "provider", provider: name });
+    const provider = this.#parts.accounting.query({ name: "provider", provider: name });
     if (!provider) return undefined;
     return this.#protocols[provider.kind]
       .signOut(this.#lasting(provider, origin), `${origin}/`)
@@ -224,7 +224,7 @@ export class ProviderSignIn {
     if (isRefusal(user)) return user;
     const isHere = user !== undefined && isPresent(user, clock.now());
     const trial = isTrial ? secrets.seal(JSON.stringify(fitting(person.facts))) : undefined;
-    return accounting.propose({
+    return accounting.execute({
       name: "record-sign-in",
       by: { kind: "box", name: "sign-in" },
       signIn: {
@@ -236,19 +236,19 @@ export class ProviderSignIn {
         ...(person.ticket === undefined ? {} : { ticket: secrets.tokenHash(person.ticket) }),
         ...defined({ trial }),
       },
-      over: accounting.ask({ name: "sign-ins-over" }),
+      over: accounting.query({ name: "sign-ins-over" }),
     });
   }
 
   #find({ finds, domain }: IdentityProvider, named: string): User | undefined {
     const { accounting } = this.#parts;
-    if (finds === "email") return accounting.ask({ name: "user-by-email", email: named });
+    if (finds === "email") return accounting.query({ name: "user-by-email", email: named });
     const login = withoutDomain(named, domain);
-    const isShared = accounting.ask({ name: "namesakes", login }).length > 0;
+    const isShared = accounting.query({ name: "namesakes", login }).length > 0;
     // The domain of a directory tells several people with one login apart.
     const user = isShared
-      ? domain && accounting.ask({ name: "user-by-name", typed: `${domain}\\${login}` })
-      : accounting.ask({ name: "user-by-login", login });
+      ? domain && accounting.query({ name: "user-by-name", typed: `${domain}\\${login}` })
+      : accounting.query({ name: "user-by-login", login });
     return user && isCalled(user, login) ? user : undefined;
   }
 
@@ -260,16 +260,16 @@ export class ProviderSignIn {
   ): Promise<User | Refusal | undefined> {
     const { accounting, newId } = this.#parts;
     const login = loginOf(withoutDomain(named, domain));
-    if (!isLogin(login) || accounting.ask({ name: "namesakes", login }).length > 0) return undefined;
+    if (!isLogin(login) || accounting.query({ name: "namesakes", login }).length > 0) return undefined;
     if (
-      accounting.ask({ name: "user-by-login", login }) ||
-      accounting.ask({ name: "closed-users", login }).length > 0
+      accounting.query({ name: "user-by-login", login }) ||
+      accounting.query({ name: "closed-users", login }).length > 0
     )
       return undefined;
     const first = (...names: readonly string[]): string | undefined =>
       names.flatMap((name) => facts[name] ?? [])[0];
     const email = finds === "email" ? named : first("email", "mail");
-    return accounting.propose({
+    return accounting.execute({
       name: "add-user",
       by: { kind: "box", name: "sign-in" },
       user: newId() as UserId,

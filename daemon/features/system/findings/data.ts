@@ -13,7 +13,7 @@ const storeLargePercent = 40;
 const storeFullPercent = 80;
 
 export function* backups({ accounting, clock }: Core, language: Language): Iterable<FindingFacts> {
-  const backup = accounting.ask({ name: "nightly-backup" });
+  const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return;
   const { failure, paused, since, files } = backup;
   const last = formatDate(language, files[0]?.at ?? since);
@@ -41,7 +41,7 @@ export function* halted(
 ): Iterable<FindingFacts> {
   const halt = cutOff.halt();
   const own =
-    halt === undefined ? [] : [{ name: accounting.ask({ name: "box", id: box })?.name ?? status.name, halt }];
+    halt === undefined ? [] : [{ name: accounting.query({ name: "box", id: box })?.name ?? status.name, halt }];
   for (const { name, halt } of [...own, ...cluster.halted()])
     yield { level: "needs", code: `box-${halt}`, subject: name, facts: { name } };
 }

@@ -7,7 +7,7 @@ import type { FindingFacts } from "./finding.ts";
 
 /** Money in coin acceptors whose owner is not known, until a cashier counts it. */
 export function* coins({ accounting }: Core): Iterable<FindingFacts> {
-  for (const { till, state } of accounting.ask({ name: "tills" }))
+  for (const { till, state } of accounting.query({ name: "tills" }))
     if (state?.unclaimed?.length)
       yield {
         level: "advice",
@@ -19,7 +19,7 @@ export function* coins({ accounting }: Core): Iterable<FindingFacts> {
 
 /** Reports of payment providers that could not be booked, and notifications that wait at this box. */
 export function* payments({ accounting, payments: online }: SystemContext): Iterable<FindingFacts> {
-  const n = accounting.ask({ name: "payment-findings" }).length;
+  const n = accounting.query({ name: "payment-findings" }).length;
   if (n > 0)
     yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
   const { overdue, isFull } = online.backlog();
@@ -28,7 +28,7 @@ export function* payments({ accounting, payments: online }: SystemContext): Iter
 }
 
 export function debts({ accounting, currency }: Core, language: Language): readonly FindingFacts[] {
-  const { count: n, total } = accounting.ask({ name: "debtors", all: false, limit: 0 });
+  const { count: n, total } = accounting.query({ name: "debtors", all: false, limit: 0 });
   return n > 0
     ? [
         {

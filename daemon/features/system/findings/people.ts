@@ -9,25 +9,25 @@ import { type FindingFacts, mostNamed } from "./finding.ts";
 
 /** Large acts that wait for a second administrator. */
 export function* approvals({ accounting, clock }: Core): Iterable<FindingFacts> {
-  const n = accounting.ask({ name: "large-acts" }).filter((act) => isAwaited(act, clock.now())).length;
+  const n = accounting.query({ name: "large-acts" }).filter((act) => isAwaited(act, clock.now())).length;
   if (n > 0) yield { level: "advice", code: "approvals-wait", facts: { n } };
 }
 
 /** Cards that one person wanted and another has: often one that changed hands. */
 export function* claimedCards({ accounting, cardClaims }: SystemContext): Iterable<FindingFacts> {
   for (const { user, index, ends } of cardClaims.recent()) {
-    const claimant = accounting.ask({ name: "user", id: user })?.login;
-    const owner = accounting.ask({ name: "user-by-card", indexes: [index] })?.login;
+    const claimant = accounting.query({ name: "user", id: user })?.login;
+    const owner = accounting.query({ name: "user-by-card", indexes: [index] })?.login;
     if (claimant === undefined || owner === undefined || claimant === owner) continue;
     yield { level: "advice", code: "card-claimed", subject: owner, facts: { ends, name: claimant, owner } };
   }
 }
 
 export function* codes(deps: Core): Iterable<FindingFacts> {
-  const people = deps.accounting.ask({ name: "short-codes" });
+  const people = deps.accounting.query({ name: "short-codes" });
   if (people.length === 0) return;
   const named = people.slice(0, mostNamed).map((user) => user.login);
-  const users = deps.accounting.ask({ name: "user-count" });
+  const users = deps.accounting.query({ name: "user-count" });
   const logins = [...named, ...(people.length > named.length ? ["…"] : [])].join(", ");
   const facts = {
     n: people.length,
@@ -42,8 +42,8 @@ export function* codes(deps: Core): Iterable<FindingFacts> {
 
 /** Directories and lists that wait for a decision, or that cannot be read. */
 export function* sources({ accounting }: Core, language: Language): Iterable<FindingFacts> {
-  for (const { name: subject, title: name = subject, paused } of accounting.ask({ name: "sources" })) {
-    const { awaits, problem, detail } = accounting.ask({ name: "run", source: subject }) ?? {};
+  for (const { name: subject, title: name = subject, paused } of accounting.query({ name: "sources" })) {
+    const { awaits, problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
     if (awaits !== undefined)
       yield { level: "needs", code: "source-awaits", subject, facts: { name, n: awaits } };
     else if (problem !== undefined && !paused)

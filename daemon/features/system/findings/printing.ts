@@ -35,10 +35,10 @@ export function* overruns(deps: Core): Iterable<FindingFacts> {
 
 /** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. And those with a poor profile. */
 export function* copiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
-  for (const { name: subject, title: name = subject } of accounting.ask({ name: "copiers" }))
+  for (const { name: subject, title: name = subject } of accounting.query({ name: "copiers" }))
     if (counted.point(subject)?.record.alarm)
       yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
-  for (const { name: subject, title: name = subject, found } of accounting.ask({ name: "copiers" }))
+  for (const { name: subject, title: name = subject, found } of accounting.query({ name: "copiers" }))
     if (found?.betterProfile)
       yield {
         level: "advice",
@@ -51,13 +51,13 @@ export function* copiers({ accounting, copiers: counted }: SystemContext): Itera
 }
 
 export function* setUp(deps: Core): Iterable<FindingFacts> {
-  const prices = deps.accounting.ask({ name: "prices" });
-  const all = deps.accounting.ask({ name: "printers" });
-  const open = deps.accounting.ask({ name: "queues" });
+  const prices = deps.accounting.query({ name: "prices" });
+  const all = deps.accounting.query({ name: "printers" });
+  const open = deps.accounting.query({ name: "queues" });
   if (prices.length === 0) yield { level: "needs", code: "no-price" };
   if (all.length === 0) yield { level: "needs", code: "no-printer" };
   if (open.length === 0) yield { level: "needs", code: "no-queue" };
-  else if (!deps.accounting.ask({ name: "default-queue" }))
+  else if (!deps.accounting.query({ name: "default-queue" }))
     yield { level: "advice", code: "no-default-queue" };
   for (const printer of prices.length === 0 ? [] : all) {
     if (!prices.some((price) => price.name === printer.price)) {
@@ -72,7 +72,7 @@ export function* setUp(deps: Core): Iterable<FindingFacts> {
 }
 
 export function* printers(deps: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
-  for (const printer of deps.accounting.ask({ name: "printers" })) {
+  for (const printer of deps.accounting.query({ name: "printers" })) {
     const condition = status.printers.find((one) => one.name === printer.name);
     const facts = { name: printer.name, uri: printer.uri };
     if (condition?.reasons.includes("certificate-changed"))
@@ -141,8 +141,8 @@ const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   capabilities?.passesOn === true;
 
 export function* queues(deps: Core): Iterable<FindingFacts> {
-  const names = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
-  const open = deps.accounting.ask({ name: "queues" });
+  const names = deps.accounting.query({ name: "printers" }).map((printer) => printer.name);
+  const open = deps.accounting.query({ name: "queues" });
   for (const queue of open) {
     if (!queue.printers.some((name) => names.includes(name)))
       yield {

@@ -21,9 +21,9 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = 
     setUpFirstTerminal(deps, body.printer, { by, language }),
 
   "POST /api/v1/first-run/test-print": async (deps, { body, language, browser }) => {
-    const user = deps.accounting.ask({ name: "user-by-login", login: body.login });
+    const user = deps.accounting.query({ name: "user-by-login", login: body.login });
     if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: body.login });
-    const queue = deps.accounting.ask({ name: "default-queue" });
+    const queue = deps.accounting.query({ name: "default-queue" });
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
     const title = say(language, "first-run.test.title");
     const job = await deps.upload({
@@ -38,7 +38,7 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = 
   },
 
   "POST /api/v1/terminals/{terminal}/card-readings": async (deps, { params, signal }) => {
-    if (!deps.accounting.ask({ name: "terminal", terminal: params.terminal }))
+    if (!deps.accounting.query({ name: "terminal", terminal: params.terminal }))
       return refuse("no-such-thing", { kind: "terminal", name: params.terminal });
     const number = await deps.terminals.nextCard(
       params.terminal,

@@ -26,7 +26,7 @@ export const setupHandlers: Handlers<typeof setupRoutes, SystemContext> = {
     const wrong = await deps.setup.check(body.code, browser.address);
     if (wrong) return wrong;
     const { login, name, language } = body;
-    const user = await deps.accounting.propose({
+    const user = await deps.accounting.execute({
       name: "claim-box",
       by: { kind: "operator", name: login },
       user: uuidv7(deps.clock.now(), deps.random) as UserId,

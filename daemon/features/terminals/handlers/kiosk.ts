@@ -10,13 +10,13 @@ import { besideOf, kioskView } from "../kiosk-view.ts";
 export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {
   "GET /api/v1/terminals/{terminal}/screens": (deps, { params }) => ({
     screens: deps.accounting
-      .ask({ name: "screens", terminal: params.terminal })
+      .query({ name: "screens", terminal: params.terminal })
       .map(({ id, createdAt }) => ({ id, createdAt })),
   }),
 
   "POST /api/v1/terminals/{terminal}/screens": async (deps, { params, by, browser }) => {
     const token = deps.secrets.newToken();
-    const outcome = await deps.accounting.propose({
+    const outcome = await deps.accounting.execute({
       name: "add-screen",
       by,
       terminal: params.terminal,
@@ -30,14 +30,14 @@ export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (deps, { params, by }) => {
-    const screen = deps.accounting.ask({ name: "screen", id: params.screen });
+    const screen = deps.accounting.query({ name: "screen", id: params.screen });
     if (screen?.terminal !== params.terminal)
       return refuse("no-such-thing", { kind: "screen", name: params.screen });
-    return deps.accounting.propose({ name: "remove-screen", by, hash: screen.id });
+    return deps.accounting.execute({ name: "remove-screen", by, hash: screen.id });
   },
 
   "POST /api/v1/kiosk": (deps, { body, browser }) => {
-    const screen = deps.accounting.ask({ name: "screen", id: deps.secrets.tokenHash(body.token) });
+    const screen = deps.accounting.query({ name: "screen", id: deps.secrets.tokenHash(body.token) });
     if (!screen) return refuse("sign-in-failed");
     browser.remember("kiosk", body.token);
     return kioskView(deps, screen.terminal);

@@ -21,7 +21,7 @@ export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
   }),
 
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
-    profiles: Object.values(accounting.ask({ name: "reader-profiles" })).map((profile) =>
+    profiles: Object.values(accounting.query({ name: "reader-profiles" })).map((profile) =>
       viewed(profile, language),
     ),
   }),
@@ -32,7 +32,7 @@ export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
   ) => {
     const problem = terminals.formProblem(form);
     if (problem !== undefined) return refuseFields([{ field: "form", detail: problem }]);
-    const outcome = await accounting.propose({
+    const outcome = await accounting.execute({
       name: "set-reader-profile",
       by,
       profile: params.profile,
@@ -46,7 +46,7 @@ export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
       devices.some((device) => device.profile === profile),
     );
     if (used) return refuse("still-in-use", { kind: "terminal", name: used.name });
-    const outcome = await deps.accounting.propose({ name: "set-reader-profile", by, profile });
+    const outcome = await deps.accounting.execute({ name: "set-reader-profile", by, profile });
     return isRefusal(outcome) ? outcome : { done: true };
   },
 
@@ -70,7 +70,7 @@ export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
     deps,
     { params, body: { profile }, by, language },
   ) => {
-    if (profile !== null && !Object.hasOwn(deps.accounting.ask({ name: "reader-profiles" }), profile))
+    if (profile !== null && !Object.hasOwn(deps.accounting.query({ name: "reader-profiles" }), profile))
       return refuse("no-such-thing", { kind: "reader-profile", name: profile });
     return changeDevice(deps, { ...params, by: by.name, language }, ({ profile: _before, ...device }) => [
       profile === null ? device : { ...device, profile },

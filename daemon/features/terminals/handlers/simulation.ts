@@ -28,7 +28,7 @@ export const simulationHandlers: Handlers<Routes, TerminalsContext> = {
     const { printer } = call.params;
     if (!beside(deps, call).includes(printer))
       return refuse("no-such-thing", { kind: "printer", name: printer });
-    return (await simulation.hinder(printer, call.body.trouble)) ?? { done: true };
+    return (await simulation.setTrouble(printer, call.body.trouble)) ?? { done: true };
   },
 
   "GET /api/v1/kiosk/simulation/sides/{side}": async (deps, call) => {
@@ -47,4 +47,4 @@ const played = (deps: TerminalsContext): Simulation | Refusal =>
   refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
 
 const beside = (deps: Core, { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">) =>
-  deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];
+  deps.accounting.query({ name: "terminal", terminal })?.printers ?? [];

@@ -10,20 +10,20 @@ import { shown, terminalView } from "../terminal-view.ts";
 export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext> = {
   "GET /api/v1/terminals": (deps, { language }) => ({
     terminals: deps.accounting
-      .ask({ name: "terminals" })
+      .query({ name: "terminals" })
       .map((terminal) => terminalView(deps, terminal, language)),
   }),
 
   "PUT /api/v1/terminals/{terminal}": async (deps, { params, body, by, language }) => {
     const terminal = { name: params.terminal, printers: body.printers };
     const seen = body.version === undefined ? {} : { version: body.version };
-    const outcome = await deps.accounting.propose({ name: "set-terminal", by, terminal, ...seen });
+    const outcome = await deps.accounting.execute({ name: "set-terminal", by, terminal, ...seen });
     return isRefusal(outcome) ? outcome : terminalView(deps, outcome, language);
   },
 
   "DELETE /api/v1/terminals/{terminal}": (deps, { params: { terminal }, by }) => {
-    const screens = deps.accounting.ask({ name: "screens", terminal }).map(({ id }) => id);
-    return deps.accounting.propose({ name: "remove-terminal", by, terminal, screens });
+    const screens = deps.accounting.query({ name: "screens", terminal }).map(({ id }) => id);
+    return deps.accounting.execute({ name: "remove-terminal", by, terminal, screens });
   },
 
   "GET /api/v1/terminals/{terminal}/screen": (deps, { params, language }) =>

@@ -16,7 +16,7 @@ import type { CardSale, CashFile } from "./cash-record.ts";
 
 export interface CardSalesParts {
   readonly file: Pick<CashFile, "record" | "change">;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
   /** Reason of the price in statements. */
   readonly title: string;
@@ -96,7 +96,7 @@ export class CardSales {
   async begin(): Promise<{ readonly user: User; readonly paid: Money } | Refusal> {
     const { file, accounting, clock } = this.#parts;
     const last = file.record.buyer;
-    const before = last && accounting.ask({ name: "user", id: last.user });
+    const before = last && accounting.query({ name: "user", id: last.user });
     const paid = last ? this.#creditOf(last.user) : zero;
     const isOurs = before?.visit !== undefined && isPresent(before, clock.now() + leastMs);
     const goesOn = isOurs && (paid === 0 || clock.now() - last!.at < goesOnMs);
@@ -114,7 +114,7 @@ export class CardSales {
     this.#busy = true;
     try {
       await this.#credited(user, amount);
-      const sale = { n: file.record.next, user, amount, given: await controls.given() };
+      const sale = { n: file.record.next, user, amount, given: await controls.countDispensed() };
       await file.change((record) => ({ ...record, next: sale.n + 1, card: sale }));
       return await this.#end(sale, controls, true);
     } catch (error) {
@@ -149,7 +149,7 @@ export class CardSales {
     if (!controls || !sale || this.#busy) return;
     this.#busy = true;
     try {
-      const isSold = accounting.ask({ name: "user", id: sale.user })?.visit === undefined;
+      const isSold = accounting.query({ name: "user", id: sale.user })?.visit === undefined;
       if (isSold) await this.#forget(false);
       else await this.#end(sale, controls, false);
     } finally {
@@ -185,7 +185,7 @@ export class CardSales {
     const id = `card.${file.record.id}.${n}${sign > 0 ? ".back" : ""}` as CommandId;
     return amount === 0
       ? undefined
-      : accounting.propose({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
+      : accounting.execute({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
   }
 
   /** The card that came out, or why there is none. Durable when it resolves: it is not read a second time. */
@@ -209,7 +209,7 @@ export class CardSales {
   /** Number of the card that came out, or why there is none. */
   async #cardOf(sale: CardSale, controls: DispenserControls, gives: boolean): Promise<string | Refusal> {
     if (sale.failed) return refuse("card-not-given");
-    const cameOut = async (): Promise<boolean> => (await controls.given()) > sale.given;
+    const cameOut = async (): Promise<boolean> => (await controls.countDispensed()) > sale.given;
     if (!gives && !(await cameOut())) return refuse("card-not-given");
     const { promise, resolve } = Promise.withResolvers<string | undefined>();
     const cancel = this.#parts.clock.after(cardMs, () => resolve(undefined));
@@ -228,7 +228,7 @@ export class CardSales {
     for (let draw = 0; ; draw++) {
       const drawn = drawDigits(random, loginDigits);
       const named = { login: `card-${drawn}`, displayName: nameOf(drawn) };
-      const sold = await accounting.propose({ name: "sell-card", by, user, ...named, ...card });
+      const sold = await accounting.execute({ name: "sell-card", by, user, ...named, ...card });
       if (!isRefusal(sold) || sold.refused !== "already-exists" || draw === mostDraws) return sold;
     }
   }
@@ -241,7 +241,7 @@ export class CardSales {
   }
 
   #creditOf(user: UserId): Money {
-    return this.#parts.accounting.ask({ name: "user-credit", user })?.spendable ?? zero;
+    return this.#parts.accounting.query({ name: "user-credit", user })?.spendable ?? zero;
   }
 
   #forget(isLost: boolean): Promise<void> {

@@ -144,7 +144,7 @@ export class CardTerminal {
     const { accounting, till, title, by } = this.#parts;
     const { user, amount } = payment;
     const id = this.#id(payment);
-    const paid = await accounting.propose({
+    const paid = await accounting.execute({
       name: "top-up",
       by,
       id,
@@ -162,7 +162,7 @@ export class CardTerminal {
     const { accounting, by, till, title } = this.#parts;
     const payment = rowId(this.#id(record), 0);
     return !isRefusal(
-      await accounting.propose({
+      await accounting.execute({
         name: "take-back",
         by,
         id: takenBackOf(payment),
@@ -174,7 +174,7 @@ export class CardTerminal {
   }
 
   #spendable(user: UserId): Money {
-    return this.#parts.accounting.ask({ name: "user-credit", user })?.spendable ?? zero;
+    return this.#parts.accounting.query({ name: "user-credit", user })?.spendable ?? zero;
   }
 
   #id({ n }: CardPaymentRecord): CommandId {

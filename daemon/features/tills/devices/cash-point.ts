@@ -14,7 +14,7 @@ import { giveCoins, type GivingBack, ordersFor } from "./giving-back.ts";
 
 export interface CashPointParts {
   readonly file: CashFile;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly till: TillName;
   /** Name of the till for people; it appears in statements. */
@@ -220,7 +220,7 @@ export class CashPoint {
     const id = `coin.${file.record.id}.${n}` as CommandId;
     if (movement.kind === "paid") {
       const { user, amount } = movement;
-      const paid = await accounting.propose({
+      const paid = await accounting.execute({
         name: "top-up",
         by: this.#by,
         id,
@@ -236,7 +236,7 @@ export class CashPoint {
       at,
       ...defined({ amount: movement.amount, coins: movement.kind === "paid" ? 1 : movement.coins }),
     };
-    const told = await accounting.propose({
+    const told = await accounting.execute({
       name: "report-unclaimed",
       by: this.#by,
       id: `${id}.unclaimed` as CommandId,

@@ -9,7 +9,7 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./cash-record.ts";
 
 export interface GivingBack {
-  readonly accounting: Pick<Accounting, "propose">;
+  readonly accounting: Pick<Accounting, "execute">;
   readonly till: TillName;
   readonly title: string;
   readonly by: Actor;
@@ -27,7 +27,7 @@ export async function ordersFor(hoppers: readonly Hopper[], cents: number): Prom
   let rest = cents;
   for (const hopper of hoppers.toSorted((a, b) => b.cents - a.cents)) {
     const coins = Math.min(mostCoins, Math.floor(rest / hopper.cents));
-    const before = coins > 0 ? await hopper.given().catch(() => undefined) : undefined;
+    const before = coins > 0 ? await hopper.countDispensed().catch(() => undefined) : undefined;
     if (before === undefined) continue;
     orders.push({ hopper: hopper.name, cents: hopper.cents, coins, before });
     rest -= coins * hopper.cents;
@@ -42,18 +42,18 @@ export async function giveCoins(
   turns: boolean,
 ): Promise<Money> {
   const id = `coin.${file}.${n}` as CommandId;
-  const taken = await accounting.propose({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
+  const taken = await accounting.execute({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
   if (isRefusal(taken)) return zero;
   let given = 0;
   for (const { hopper: name, cents, coins, before } of orders) {
     const hopper = hoppers.find((each) => each.name === name);
     if (!hopper) throw new Error(`${name} is not there`);
     if (turns) await hopper.give(coins);
-    given += Math.min(coins, Math.max(0, (await hopper.given()) - before)) * cents;
+    given += Math.min(coins, Math.max(0, (await hopper.countDispensed()) - before)) * cents;
   }
   const rest = money(amount - (given * unit) / 100);
   if (rest > 0) {
-    const back = await accounting.propose({
+    const back = await accounting.execute({
       name: "top-up",
       by,
       id: `${id}.rest` as CommandId,

@@ -12,7 +12,7 @@ import type { CashFile } from "./cash-record.ts";
 /** Parts that a card terminal and a vending machine have in common. */
 export interface CashlessParts {
   readonly file: CashFile;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
   readonly till: TillName;
   readonly title: string;
@@ -40,6 +40,6 @@ export async function listInterrupted(
     till,
     unclaimed,
   } as const;
-  const isListed = (await hasTill()) && !isRefusal(await accounting.propose(command));
+  const isListed = (await hasTill()) && !isRefusal(await accounting.execute(command));
   log.warn("a payment was cut off: compare it with the device's report", { payment: id, isListed });
 }

@@ -24,7 +24,7 @@ interface PaymentDevicesParts {
   readonly data: string;
   readonly random: Random;
   readonly secrets: Pick<Secrets, "mac" | "cardIndex">;
-  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly zone: string;
   readonly clock: Clock;
@@ -180,12 +180,12 @@ export class PaymentDevices {
     amount: Money,
   ): Promise<{ code?: string; amount?: Money }> {
     const { accounting, random, secrets, titleOf, box, clock } = this.#parts;
-    if (amount <= 0 || accounting.ask({ name: "user", id: user })?.visit === undefined) return {};
+    if (amount <= 0 || accounting.query({ name: "user", id: user })?.visit === undefined) return {};
     const id = `rest.${uuidv7(clock.now(), random)}` as CommandId;
     const code = restCode(secrets, id);
     const batch = { id: tillOf(terminal), title: titleOf(terminal, "till") };
     const by: Actor = { kind: "box", name: box };
-    const given = await accounting.propose({
+    const given = await accounting.execute({
       name: "give-voucher",
       by,
       id,
@@ -231,10 +231,10 @@ async function hasTill(
   name: TillName,
   title: string,
 ): Promise<boolean> {
-  const before = accounting.ask({ name: "till", till: name })?.till;
+  const before = accounting.query({ name: "till", till: name })?.till;
   if (before) return before.box === box && before.automatic === true;
   const till = { name, title, box, zone, mostADay: mostTakenADay, automatic: true } as const;
-  const set = await accounting.propose({ name: "set-till", by: { kind: "box", name: box }, till });
+  const set = await accounting.execute({ name: "set-till", by: { kind: "box", name: box }, till });
   if (isRefusal(set))
     log.warn("an administrator has to add the till of this terminal's coin acceptor", {
       till: name,

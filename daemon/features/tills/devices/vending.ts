@@ -62,7 +62,7 @@ export class VendingPoint {
   #present(): void {
     const { accounting } = this.#parts;
     const found =
-      this.#user === undefined ? undefined : accounting.ask({ name: "user-credit", user: this.#user });
+      this.#user === undefined ? undefined : accounting.query({ name: "user-credit", user: this.#user });
     // Granted money buys nothing here.
     const credit = found ? Math.max(0, found.spendable - sumOfGrants(found.grants)) : 0;
     this.#controls?.present(Math.floor((credit * 100) / unit));
@@ -87,7 +87,7 @@ export class VendingPoint {
     const { accounting, by } = this.#parts;
     const { user, amount, reason } = sale;
     return !isRefusal(
-      await accounting.propose({
+      await accounting.execute({
         name: "adjust",
         by,
         id: this.#id(sale),
@@ -135,7 +135,7 @@ export class VendingPoint {
     const { user, amount, reason } = sale;
     if (!(await this.#debit(sale))) return true;
     return !isRefusal(
-      await accounting.propose({
+      await accounting.execute({
         name: "adjust",
         by,
         id: `${this.#id(sale)}.back` as CommandId,

@@ -32,7 +32,7 @@ export interface QueueEvent {
 }
 
 export interface QueueEventsParts {
-  readonly service: Pick<PrintService, "ask" | "conditions" | "find" | "follow" | "list" | "reads">;
+  readonly service: Pick<PrintService, "query" | "conditions" | "find" | "follow" | "list" | "reads">;
   readonly clock: Pick<Clock, "now">;
   readonly jobsOf: (queue: QueueName) => QueueCount;
   readonly tell: (queueEvent: QueueEvent) => void;
@@ -79,15 +79,15 @@ export class QueueEvents {
   }
 
   /** Looks at a queue, and at one job, now: whether a queue has jobs is counted once a second, and not every job leaves news. */
-  look(queue: Queue, job?: number): void {
+  checkNow(queue: Queue, job?: number): void {
     this.#lookAtQueue(queue);
     if (job !== undefined) this.#lookAtJob(job);
   }
 
   /** Tells subscribers from before the restart that they may have missed events. */
-  restarted(): void {
+  announceRestart(): void {
     const { service, clock, tell } = this.#parts;
-    for (const queue of service.ask({ name: "queues" })) {
+    for (const queue of service.query({ name: "queues" })) {
       this.#lookAtQueue(queue);
       const known = this.#queues.get(queue.name);
       if (known)
@@ -102,7 +102,7 @@ export class QueueEvents {
 
   #heard(news: ServiceEvent): void {
     if (news.kind === "job") return this.#lookAtJob(news.number);
-    for (const queue of this.#parts.service.ask({ name: "queues" })) this.#lookAtQueue(queue);
+    for (const queue of this.#parts.service.query({ name: "queues" })) this.#lookAtQueue(queue);
   }
 
   #lookAtQueue(queue: Queue): void {
@@ -140,7 +140,7 @@ export class QueueEvents {
     const named = eventsOf(before, job);
     if (isEnded(job.state)) jobs.delete(number);
     else jobs.set(number, job);
-    const queue = this.#parts.service.ask({ name: "queue", queue: job.job.queue });
+    const queue = this.#parts.service.query({ name: "queue", queue: job.job.queue });
     if (named.length === 0 || !queue) return;
     const printerState = queueState(queue, this.#parts.service.conditions(queue), job.state === "processing");
     this.#parts.tell({ at: this.#parts.clock.now(), queue: queue.name, events: named, printerState, job });

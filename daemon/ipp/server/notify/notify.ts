@@ -27,7 +27,7 @@ export function openNotify(service: PrintService, clock: Clock, keeping?: Subscr
   });
   if (subscriptions.any) {
     queueEvents.listen(true);
-    queueEvents.restarted();
+    queueEvents.announceRestart();
   }
   return { queueEvents, subscriptions, jobsOf, close: () => queueEvents.close() };
 }

@@ -33,7 +33,7 @@ export type StoredSubscription = z.output<typeof lasting>;
 export interface SubscriptionStorage {
   /** Subscriptions from before the start. */
   readonly earlier: readonly StoredSubscription[];
-  keep(all: () => readonly StoredSubscription[]): void;
+  save(all: () => readonly StoredSubscription[]): void;
   close(): Promise<void>;
 }
 
@@ -43,7 +43,7 @@ export async function keepSubscriptions(path: string, log: Log): Promise<Subscri
   const file = writeBehind(path, (error) => log.warn("subscriptions cannot be written", { error }));
   return {
     earlier: read(text, log),
-    keep: (all) => file.write(() => JSON.stringify(all())),
+    save: (all) => file.write(() => JSON.stringify(all())),
     close: () => file.written(),
   };
 }

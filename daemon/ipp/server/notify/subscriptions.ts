@@ -106,13 +106,13 @@ export class Subscriptions {
   }
 
   /** Subscription of this subscriber; those of others are hidden. */
-  of(by: Caller, id: number): Subscription | undefined {
+  find(by: Caller, id: number): Subscription | undefined {
     this.#forget();
     const kept = this.#kept.get(id);
     return kept && isSame(kept.by, by) ? kept : undefined;
   }
 
-  all(by: Caller, queue: QueueName, job?: number): readonly Subscription[] {
+  list(by: Caller, queue: QueueName, job?: number): readonly Subscription[] {
     this.#forget();
     return [...this.#kept.values()].filter(
       (each) => isSame(each.by, by) && each.queue === queue && each.job === job,
@@ -154,7 +154,7 @@ export class Subscriptions {
   }
 
   #keep(): void {
-    this.#keeping?.keep(() => [...this.#kept.values()].map((each) => this.#lasting(each)));
+    this.#keeping?.save(() => [...this.#kept.values()].map((each) => this.#lasting(each)));
   }
 
   #lasting({ notices: _, userData, endsAt, sequence, ...same }: MutableSubscription): StoredSubscription {

@@ -46,7 +46,7 @@ export const startupPrinter = changing(() => ({ closed: false, pausedSince: fals
 
 /** Asks the queue's printers for their capabilities again, as if it had been switched off and on. */
 export const restartPrinter: Act = async (call, context) => {
-  if (call.queue) context.service.operators.askPrinters(call.queue);
+  if (call.queue) context.service.operators.refreshCapabilities(call.queue);
   return startupPrinter(call, context);
 };
 

@@ -49,7 +49,7 @@ export function getPrinterAttributes(call: Call, context: IppContext): Answer {
 
 /** CUPS-Get-Default: describes the default queue. */
 export function getDefaultPrinter(call: Call, context: IppContext): Answer {
-  const queue = context.service.ask({ name: "default-queue" });
+  const queue = context.service.query({ name: "default-queue" });
   return queue === undefined
     ? say(statuses.notFound, "No queue is the default.")
     : ok(printerGroup(call, context, queue));
@@ -60,7 +60,7 @@ export async function getPrinters(call: Call, context: IppContext): Promise<Answ
   const [type = 0, mask = 0] = ["printer-type", "printer-type-mask"].map((name) =>
     numberOf(call.operation, name),
   );
-  const queues = (type & mask) === 0 ? context.service.ask({ name: "queues" }) : [];
+  const queues = (type & mask) === 0 ? context.service.query({ name: "queues" }) : [];
   const told: Group[] = [];
   for (const queue of queues.slice(0, numberOf(call.operation, "limit"))) {
     told.push(printerGroup(call, context, queue));

@@ -59,13 +59,13 @@ async function documentOf(
   if (isAnswer(declared)) return declared;
   const document = isRefusal(declared) ? declared : await arriving(call, context, declared, offer);
   if (!isRefusal(document)) return document;
-  context.service.notTaken(whose, document);
+  context.service.notifyRefusal(whose, document);
   return notTaken(call, context, document);
 }
 
 function nothingCame(call: Call, context: IppContext, whose: Pick<Job, "sender" | "title">): Answer {
   const refusal = refuse("document-empty");
-  context.service.notTaken(whose, refusal);
+  context.service.notifyRefusal(whose, refusal);
   return refused(refusal, call.language, context.currency);
 }
 

@@ -81,7 +81,7 @@ export function subscribe(
     return group(tags.subscription, [integer("notify-subscription-id", subscription.id), lease]);
   });
   queueEvents.listen(subscriptions.any);
-  if (made.length > 0) queueEvents.look(queue, job);
+  if (made.length > 0) queueEvents.checkNow(queue, job);
   return made;
 }
 
@@ -156,7 +156,7 @@ function tellOf(
 /** Get-Subscriptions: lists the caller's subscriptions at a queue, or for one job. */
 export function getSubscriptions(call: Call, context: IppContext): Answer {
   if (call.queue === undefined) return nowhere;
-  const all = context.subscriptions.all(
+  const all = context.subscriptions.list(
     callerOf(call),
     call.queue.name,
     numberOf(call.operation, "notify-job-id"),
@@ -171,7 +171,7 @@ export function getSubscriptions(call: Call, context: IppContext): Answer {
 
 /** The one that is named, if it is the caller's. */
 function named(call: Call, context: IppContext): Subscription | undefined {
-  return context.subscriptions.of(callerOf(call), numberOf(call.operation, "notify-subscription-id") ?? 0);
+  return context.subscriptions.find(callerOf(call), numberOf(call.operation, "notify-subscription-id") ?? 0);
 }
 
 /** Get-Subscription-Attributes: describes one of the caller's subscriptions. */
@@ -219,14 +219,14 @@ export function getNotifications(call: Call, context: IppContext): Answer {
   if (ids.length === 0) return say(statuses.badRequest, "There are no notify-subscription-ids.");
   const from = numbersOf(call.operation, "notify-sequence-numbers");
   const found = ids.map((id, i) => ({
-    subscription: context.subscriptions.of(callerOf(call), id),
+    subscription: context.subscriptions.find(callerOf(call), id),
     from: from[i] ?? 1,
   }));
   if (found.every(({ subscription }) => subscription === undefined)) return unknown;
   const heard = found.flatMap(({ subscription, from: first }) => {
-    const queue = subscription && context.service.ask({ name: "queue", queue: subscription.queue });
+    const queue = subscription && context.service.query({ name: "queue", queue: subscription.queue });
     if (!queue) return [];
-    context.queueEvents.look(queue, subscription.job);
+    context.queueEvents.checkNow(queue, subscription.job);
     return subscription.notices
       .filter(({ sequence }) => sequence >= first)
       .map((notice) => noticeGroup(subscription, notice, baseOf(call), queue));

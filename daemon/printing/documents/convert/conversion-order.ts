@@ -22,7 +22,7 @@ import type { Conversion } from "./conversion.ts";
 import { withPdf } from "./printable.ts";
 
 export interface MakingFirst {
-  readonly accounting: Pick<Accounting, "ask">;
+  readonly accounting: Pick<Accounting, "query">;
   readonly conversion: Pick<Conversion, "make" | "order">;
   readonly toPdf: Inspection["toPdf"];
   readonly log: Pick<Log, "info">;
@@ -81,8 +81,8 @@ export function makeFirst(
   return (order, ...rest) => {
     const [, reservation, { signal }] = rest;
     const { ticket, facts, printer } = reservation;
-    const able = trustedCapabilities(accounting.ask({ name: "printer", printer }));
-    const way = wayToPrint(ticket, facts, order.format, able, accounting.ask({ name: "engines" }));
+    const able = trustedCapabilities(accounting.query({ name: "printer", printer }));
+    const way = wayToPrint(ticket, facts, order.format, able, accounting.query({ name: "engines" }));
     if (!("lacks" in way) && drawnByPrinters.includes(order.format))
       return deliverOrdered(way, order, ...rest);
     // The driver checks the printer's current capabilities once more (`daemon/printing/printers/drivers/ipp.ts`).

@@ -47,7 +47,7 @@ export async function textPdf(
   if (!pages.flat().every((line) => setter.isPlain(line))) {
     const { TextShaper } = await import("./text-shaping.ts");
     setter.shaper = new TextShaper(font, (codePoint, language) => fontsFor(sandbox, codePoint, language));
-    setter.shaper.reads(text);
+    setter.shaper.detectLanguage(text);
   }
   const contents = pages.map((lines) => packed(Buffer.from(setter.page(lines))));
   if (setter.shaper && setter.shaper.missing > 0) return refuse("document-font-missing");
@@ -96,7 +96,7 @@ class TextSetter {
   }
 
   #shapedLine(shaper: TextShaper, line: string, y: number): string {
-    const { glyphs, width, isRightToLeft } = shaper.set(line);
+    const { glyphs, width, isRightToLeft } = shaper.shapeLine(line);
     // Letters of other fonts may be wider than a column.
     const scale = Math.min(1, lineWidth / (width * size));
     const start = isRightToLeft ? paper.width - left - width * size * scale : left;

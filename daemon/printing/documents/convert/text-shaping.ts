@@ -89,12 +89,12 @@ export class TextShaper {
   }
 
   /** The same Chinese letter is drawn otherwise in Japan and Korea: their own script tells where a text is from. */
-  reads(text: string): void {
+  detectLanguage(text: string): void {
     if (/[\u3040-\u30ff]/.test(text)) this.#language = "ja";
     else if (/\p{Script=Hangul}/u.test(text)) this.#language = "ko";
   }
 
-  set(line: string): SetLine {
+  shapeLine(line: string): SetLine {
     const { levels, paragraphs } = bidi.getEmbeddingLevels(line, "auto");
     const glyphs: SetGlyph[] = [];
     let pen = 0;

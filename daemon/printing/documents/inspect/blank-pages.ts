@@ -45,11 +45,11 @@ function isWhite(file: PdfFile, ref: number, rule: ColorRule): boolean {
   const filter = file.resolve(picture.get("Filter"));
   try {
     if (isName(filter, "DCTDecode")) {
-      const white = isWhiteJpeg(file.encoded(ref), rule);
+      const white = isWhiteJpeg(file.readEncodedStream(ref), rule);
       return !isRefusal(white) && white;
     }
     if (!isName(filter, "FlateDecode") || !isLight(file, picture)) return true;
-    const samples = inflateSync(file.encoded(ref), { maxOutputLength: mostPixelBytes });
+    const samples = inflateSync(file.readEncodedStream(ref), { maxOutputLength: mostPixelBytes });
     let dark = 0;
     for (const sample of samples) if (sample < white) dark += 1;
     return dark * specks <= samples.length;

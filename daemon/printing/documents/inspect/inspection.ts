@@ -150,7 +150,7 @@ export function createInspection(parts: InspectionParts): Inspection {
     for (let attempt = 1; attempt <= tries; attempt++) {
       const inspector = await take();
       try {
-        return await inspector.look({ ...task, avoid }, signal);
+        return await inspector.inspect({ ...task, avoid }, signal);
       } catch (error) {
         if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later", cause: error });
         if (!(error instanceof InspectorLost)) throw error;
@@ -175,7 +175,7 @@ export function createInspection(parts: InspectionParts): Inspection {
     let png: Uint8Array | undefined;
     const inspector = await take();
     try {
-      await inspector.look(
+      await inspector.inspect(
         {
           format: "application/pdf",
           open,

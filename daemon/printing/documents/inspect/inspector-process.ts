@@ -37,7 +37,7 @@ export interface Inspector {
   /** Ready for another document. */
   readonly fit: boolean;
   /** Rejects with InspectorLost when the process is gone, with the source's own error when the source fails, with the signal's reason. */
-  look(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal>;
+  inspect(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal>;
   kill(): void;
   /** Resolves when the process is gone. */
   readonly gone: Promise<void>;
@@ -170,7 +170,7 @@ class RunningInspector implements Inspector {
     killGroup(this.#child);
   }
 
-  async look(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
+  async inspect(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
     let trying: PdfEngineName | undefined;
     const takePdf = task.pdf?.();
     const takePicture = task.picture?.take ?? task.firstPage;

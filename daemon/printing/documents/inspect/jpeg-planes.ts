@@ -29,7 +29,7 @@ export interface JpegComponent extends DeclaredComponent {
   /** A block of a sequential scan is complete. */
   put(column: number, row: number, block: Int16Array): void;
   /** The picture averaged into `grid`. */
-  shrunk(grid: { width: number; height: number }, width: number, height: number): Float32Array;
+  downsample(grid: { width: number; height: number }, width: number, height: number): Float32Array;
 }
 
 /** More than this many stored coefficients (150 MB) and a progressive image is looked at in 1/8, whatever its size. */
@@ -95,7 +95,7 @@ function createPlane(component: DeclaredComponent, shape: PlaneShape): JpegCompo
     put(column, row, block) {
       transform(block, 0, plane.quantization, pixels, row * scale * stride + column * scale, stride);
     },
-    shrunk(grid, width, height) {
+    downsample(grid, width, height) {
       if (progressive) finishProgressive();
       return average(
         pixels,

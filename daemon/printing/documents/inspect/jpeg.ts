@@ -247,7 +247,7 @@ class JpegReader {
           ? ids !== "RGB"
           : this.#adobeTransform !== 0;
     const grid = this.#grid(frame.width, frame.height);
-    const [a, b, c, k] = planes.map((plane) => plane.shrunk(grid, frame.width, frame.height));
+    const [a, b, c, k] = planes.map((plane) => plane.downsample(grid, frame.width, frame.height));
     return {
       length: a?.length ?? 0,
       at: (i) => {

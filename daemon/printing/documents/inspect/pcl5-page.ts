@@ -71,10 +71,10 @@ export class Pcl5Page {
     moves[what]?.(text, value, isRelative);
   }
 
-  static does = (what: string): boolean => Object.hasOwn(actions, what) || Object.hasOwn(moves, what);
+  static handles = (what: string): boolean => Object.hasOwn(actions, what) || Object.hasOwn(moves, what);
 
   reset(): void {
-    this.next();
+    this.endPage();
     this.#paper = this.#pages.paper;
     this.#orientation = 0;
     this.#color = false;
@@ -84,7 +84,7 @@ export class Pcl5Page {
   }
 
   /** Ends the page: the next mark needs a new sheet, or its other side. */
-  next(): void {
+  endPage(): void {
     if (this.#isMarked) this.#eject();
     this.text.home();
   }
@@ -94,7 +94,7 @@ export class Pcl5Page {
   }
 
   setPaper(number: number): void {
-    this.next();
+    this.endPage();
     this.#paper = number === customPaper ? this.#custom : (papers[number] ?? this.#paper);
     this.text.resize(this.#area);
   }
@@ -106,7 +106,7 @@ export class Pcl5Page {
 
   setOrientation(orientation: number): void {
     if (orientation > 3 || orientation === this.#orientation) return;
-    this.next();
+    this.endPage();
     this.#orientation = orientation;
     this.text.turn(this.#area);
   }
@@ -116,7 +116,7 @@ export class Pcl5Page {
   }
 
   setSides(value: number): void {
-    this.next();
+    this.endPage();
     this.#pages.sides(
       value === 1 ? "two-sided-long-edge" : value === 2 ? "two-sided-short-edge" : "one-sided",
     );
@@ -177,10 +177,10 @@ const actions: Readonly<Record<string, (page: Pcl5Page, value: number) => void>>
   "&fI": (page, value) => page.setCustom({ width: value / 10 }),
   "&fJ": (page, value) => page.setCustom({ height: value / 10 }),
   "&lO": (page, value) => page.setOrientation(value),
-  "&lH": (page) => page.next(),
-  "&lM": (page) => page.next(),
-  "*oQ": (page) => page.next(),
-  "&aG": (page) => page.next(),
+  "&lH": (page) => page.endPage(),
+  "&lM": (page) => page.endPage(),
+  "*oQ": (page) => page.endPage(),
+  "&aG": (page) => page.endPage(),
   "&lS": (page, value) => page.setSides(value),
   "&lX": (page, value) => page.setCopies(value),
   "&lE": (page, value) => page.setTop(value),
@@ -224,5 +224,5 @@ const moves: Readonly<Record<string, (text: Pcl5Text, value: number, isRelative:
   "&aC": (text, value, isRelative) => text.moveColumns(value, isRelative),
   "&aH": (text, value, isRelative) => text.moveAcross((value * inch) / 720, isRelative),
   "*pX": (text, value, isRelative) => text.moveAcross((value * inch) / 300, isRelative),
-  "&fS": (text, value) => (value === 0 ? text.keep() : text.goBack()),
+  "&fS": (text, value) => (value === 0 ? text.pushCursor() : text.popCursor()),
 };

@@ -140,11 +140,11 @@ export class Pcl5Text {
   }
 
   /** The manual: twenty positions are kept. */
-  keep(): void {
+  pushCursor(): void {
     if (this.#kept.length < 20) this.#kept.push([this.#x, this.#y]);
   }
 
-  goBack(): void {
+  popCursor(): void {
     [this.#x, this.#y] = this.#kept.pop() ?? [this.#x, this.#y];
   }
 

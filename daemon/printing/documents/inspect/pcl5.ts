@@ -77,7 +77,7 @@ class Macros {
     else if (what === "&fX" && value === 1) {
       this.#all.set(this.#id, this.#defining);
       this.#defining = undefined;
-    } else if ((isAboutMacros(what) || Pcl5Page.does(what)) && this.#kept++ < mostKept)
+    } else if ((isAboutMacros(what) || Pcl5Page.handles(what)) && this.#kept++ < mostKept)
       this.#defining.push(step);
   }
 

@@ -161,7 +161,7 @@ export class PdfFile implements ObjectReader {
   }
 
   /** Instructions of a stream. Throws PdfDamage where it cannot be read, PdfTooLarge beyond `mostBytes`. */
-  instructions(ref: number, mostBytes: number): Uint8Array {
+  readContentStream(ref: number, mostBytes: number): Uint8Array {
     const { value, bytes } = this.#stream(ref);
     const filter = this.resolve(value.get("Filter"));
     const names = (isArray(filter) ? filter.map((each) => this.resolve(each)) : [filter]).flatMap((each) =>
@@ -171,7 +171,7 @@ export class PdfFile implements ObjectReader {
   }
 
   /** The bytes of a stream, its filters not undone. */
-  encoded(ref: number): Uint8Array {
+  readEncodedStream(ref: number): Uint8Array {
     return this.#stream(ref).bytes;
   }
 

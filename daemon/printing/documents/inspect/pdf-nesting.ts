@@ -193,7 +193,7 @@ class Nesting {
 
   #instructionsOf(ref: number): string {
     try {
-      const bytes = this.#file.instructions(ref, this.#left);
+      const bytes = this.#file.readContentStream(ref, this.#left);
       this.#left -= bytes.length;
       return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
     } catch (error) {

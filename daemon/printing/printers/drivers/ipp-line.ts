@@ -49,15 +49,15 @@ export class Line {
     this.#accept = (authority, fingerprint) => trust.accept(authority, fingerprint);
   }
 
-  asker(user: string): Requester {
+  requester(user: string): Requester {
     return { uri: this.uri, user };
   }
 
   /** The answer of a printer that does as asked. Throws Refused when it says no, Fault printer-failed when it says nothing readable. */
-  async ask(message: Message, signal: AbortSignal, more: CallOptions = {}): Promise<Message> {
+  async send(message: Message, signal: AbortSignal, more: CallOptions = {}): Promise<Message> {
     const isIntroduction = message.code === operations.getPrinterAttributes;
     if (this.#version === undefined && !isIntroduction)
-      await this.#introduce(askStatus(this.asker("quoin")), signal).catch(unlessSilent);
+      await this.#introduce(askStatus(this.requester("quoin")), signal).catch(unlessSilent);
     const answer =
       this.#version === undefined && isIntroduction
         ? await this.#introduce(message, signal)
@@ -104,7 +104,7 @@ export class Line {
   }
 
   async status(signal: AbortSignal): Promise<PrinterStatus> {
-    const status = readStatus(await this.ask(askStatus(this.asker("quoin")), signal));
+    const status = readStatus(await this.send(askStatus(this.requester("quoin")), signal));
     if (status === undefined) throw failed("the printer does not tell its state", "later", "printer-garbled");
     return status;
   }
@@ -158,7 +158,7 @@ export class RemoteJob implements JobView {
 
   constructor(line: Line, user: string, reference: ReservationId, id?: number) {
     this.#line = line;
-    this.#asker = line.asker(user);
+    this.#asker = line.requester(user);
     this.#token = tokenOf(reference);
     this.id = id;
   }
@@ -167,10 +167,10 @@ export class RemoteJob implements JobView {
     return this.byteAt;
   }
 
-  async ask(signal: AbortSignal): Promise<JobSighting> {
+  async poll(signal: AbortSignal): Promise<JobSighting> {
     if (this.id === undefined) return (await this.search(signal)) ?? (this.unanswered ? "unseen" : "gone");
     try {
-      return readTheJob(await this.#line.ask(askJob(this.#asker, this.id), signal));
+      return readTheJob(await this.#line.send(askJob(this.#asker, this.id), signal));
     } catch (error) {
       if (
         error instanceof PrinterRefusal &&
@@ -182,8 +182,8 @@ export class RemoteJob implements JobView {
   }
 
   /** A printer may have been switched off and begun to count its jobs anew: by id, but only if the name is ours or not told. */
-  async askOurs(signal: AbortSignal): Promise<JobSighting> {
-    const found = this.id === undefined ? "gone" : await this.ask(signal);
+  async pollVerified(signal: AbortSignal): Promise<JobSighting> {
+    const found = this.id === undefined ? "gone" : await this.poll(signal);
     if (typeof found === "object" && (found.name === undefined || found.name.includes(this.#token)))
       return found;
     this.id = undefined;
@@ -192,7 +192,7 @@ export class RemoteJob implements JobView {
 
   async search(signal: AbortSignal): Promise<JobReading | undefined> {
     for (const which of ["not-completed", "completed"] as const) {
-      const found = findJob(await this.#line.ask(askJobs(this.#asker, which), signal), this.#token);
+      const found = findJob(await this.#line.send(askJobs(this.#asker, which), signal), this.#token);
       if (found === undefined) continue;
       this.id = found.id;
       return found;
@@ -203,7 +203,7 @@ export class RemoteJob implements JobView {
   async cancel(signal: AbortSignal): Promise<boolean> {
     if (this.id === undefined) await this.search(signal);
     if (this.id === undefined) return false;
-    await this.#line.ask(cancelJob(this.#asker, this.id), signal);
+    await this.#line.send(cancelJob(this.#asker, this.id), signal);
     return true;
   }
 

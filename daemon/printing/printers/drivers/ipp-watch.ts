@@ -13,7 +13,7 @@ export type JobSighting = JobReading | "unseen" | "gone";
 
 export interface JobView {
   /** Throws Fault printer-failed when the printer does not answer, or answers nonsense. */
-  ask(signal: AbortSignal): Promise<JobSighting>;
+  poll(signal: AbortSignal): Promise<JobSighting>;
   /** Asks the printer to stop the job. Throws like `ask`; false when it says that it cannot. */
   cancel(signal: AbortSignal): Promise<boolean>;
   status(signal: AbortSignal): Promise<PrinterStatus>;
@@ -114,7 +114,7 @@ async function isSetAside(view: JobView, signal: AbortSignal, { last }: ReadingS
 /** undefined: no answer, or one without a state. Only a Fault is expected; anything else is our bug and goes up. */
 async function readable(view: JobView, signal: AbortSignal): Promise<JobSighting | undefined> {
   try {
-    const found = await view.ask(signal);
+    const found = await view.poll(signal);
     return typeof found === "object" && found.state === undefined ? undefined : found;
   } catch (error) {
     if (isFault(error, "printer-failed")) return undefined;

@@ -84,7 +84,7 @@ function capabilitiesOf({
  * Capabilities that the printer announces; one without any way to print (operations-supported is required, RFC 8011 §5.4.15) is no printer.
  */
 async function announcedBy(line: Line, signal: AbortSignal): Promise<AnnouncedCapabilities> {
-  const announced = readAnnounced(await line.ask(askPrinter(line.asker("quoin")), signal), line.clock.now());
+  const announced = readAnnounced(await line.send(askPrinter(line.requester("quoin")), signal), line.clock.now());
   if (!createsJobs(announced) && !announced.operations.includes(operations.printJob))
     throw failed("what answers there does not say that it prints", "never", "printer-cannot");
   return announced;
@@ -106,7 +106,7 @@ async function askAboutFormats(
   let announced = general;
   for (const format of formats) {
     try {
-      const response = await line.ask(askFormat(line.asker("quoin"), format), signal);
+      const response = await line.send(askFormat(line.requester("quoin"), format), signal);
       announced = withFormatSupport(announced, format, readFormatSupport(groupOf(response, tags.printer)));
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
@@ -209,7 +209,7 @@ async function printAs(
   order: PrintOrder,
 ): Promise<Evidence> {
   const { user } = order;
-  const asker = line.asker(user);
+  const asker = line.requester(user);
   const job = new RemoteJob(line, user, order.reference);
   job.mayBeSetAside = announced.passesOn === true;
   try {
@@ -217,7 +217,7 @@ async function printAs(
       await following.started(handleOf(undefined, user));
       return await unlessBusy(() => transfer(line, job, order, following, printJob(asker, order, announced)));
     }
-    const created = await unlessBusy(() => line.ask(createJob(asker, order, announced), following.signal));
+    const created = await unlessBusy(() => line.send(createJob(asker, order, announced), following.signal));
     job.id = readTheJob(created).id;
     if (job.id === undefined)
       throw failed("the printer created a job and told no id", "later", "printer-garbled");
@@ -259,7 +259,7 @@ async function transfer(
   }
   let fault: unknown;
   const sending = line
-    .ask(message, dropped.signal, {
+    .send(message, dropped.signal, {
       document: document(),
       taken: () => (job.byteAt = clock.monotonic()),
       answerTimeoutMs: documentAnswerMs,
@@ -330,7 +330,7 @@ async function recall(
     await job.clear();
     return { source: "ipp", final: "canceled", sent: false };
   }
-  const found = await job.askOurs(following.signal);
+  const found = await job.pollVerified(following.signal);
   if (typeof found !== "object") return { source: "ipp", final: "unknown", sent: true };
   const watching = { clock: line.clock, view: job, progress: following.progress };
   const seen: ReadingSummary = see(nothingSeen, found);

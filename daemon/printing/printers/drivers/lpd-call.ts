@@ -42,7 +42,7 @@ export class LpdCall {
   }
 
   /** Resolves once the network has taken it; rejects when the connection is over. */
-  async say(bytes: Uint8Array | string): Promise<void> {
+  async send(bytes: Uint8Array | string): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#socket.write(bytes, (error) =>
         error ? reject(unreachable("the print server hung up", error)) : resolve(),
@@ -52,7 +52,7 @@ export class LpdCall {
   }
 
   /** Throws Fault printer-failed for a no, and for silence that ends with the connection. */
-  async yes(): Promise<void> {
+  async expectAck(): Promise<void> {
     const answer = this.#rest[0] ?? (await this.#next())?.[0];
     this.#rest = this.#rest.subarray(1);
     if (answer === undefined) throw unreachable("the print server closed the connection without an answer");

@@ -81,7 +81,7 @@ async function pjlOf(
   try {
     const wire = await line.open(AbortSignal.any([signal, clock.timeout(pjlMs)]));
     const heard = await line
-      .abilities(wire, line.put(wire, ...everything), pjlMs, signal)
+      .readAbilities(wire, line.sendQuery(wire, ...everything), pjlMs, signal)
       .finally(() => wire.finish());
     return heard.told && heard;
   } catch (error) {
@@ -94,7 +94,7 @@ async function pjlOf(
 async function queueState({ address, queue, clock }: Server, signal: AbortSignal): Promise<PrinterStatus> {
   const call = await LpdCall.open(address, clock, signal);
   try {
-    await call.say(askQueue(queue));
+    await call.send(askQueue(queue));
     return { state: readQueue(await call.text()), reasons: [] };
   } finally {
     call.end();
@@ -118,8 +118,8 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
       });
     if (pjl?.told) job.begin(pjl.told);
     line.firstCount ??= job.heard.before;
-    await call.say(receiveJob(server.queue));
-    await call.yes();
+    await call.send(receiveJob(server.queue));
+    await call.expectAck();
     await following.started(handleOf(job.heard.before));
     const around = frameOf(order, token, pjl);
     job.original = order.original;
@@ -133,7 +133,7 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
     return await outcome(job, fault !== undefined, following.signal);
   } finally {
     call.end();
-    job.leave();
+    job.close();
   }
 }
 
@@ -162,21 +162,21 @@ async function transfer(
 ): Promise<unknown> {
   const send = async (): Promise<void> => {
     const control = controlFile(lpd);
-    await call.say(receiveControl(control.length, controlName(lpd.number)));
-    await call.yes();
-    await call.say(`${control}\0`);
-    await call.yes();
-    await call.say(receiveData(before.length + bytes + after().length, dataName(lpd.number)));
-    await call.yes();
-    await call.say(before);
+    await call.send(receiveControl(control.length, controlName(lpd.number)));
+    await call.expectAck();
+    await call.send(`${control}\0`);
+    await call.expectAck();
+    await call.send(receiveData(before.length + bytes + after().length, dataName(lpd.number)));
+    await call.expectAck();
+    await call.send(before);
     let left = bytes;
     for await (const chunk of document()) {
       job.sent.any = true;
       left -= chunk.length;
-      await call.say(chunk);
+      await call.send(chunk);
     }
-    await call.say(`${left > mostLeftAway ? tooMuch() : after(left)}\0`);
-    await call.yes();
+    await call.send(`${left > mostLeftAway ? tooMuch() : after(left)}\0`);
+    await call.expectAck();
   };
   const over = new AbortController();
   let fault: unknown;

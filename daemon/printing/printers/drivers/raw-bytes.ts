@@ -26,7 +26,7 @@ export async function printBytes(line: RawLine, order: PrintOrder, following: Jo
       for await (const chunk of order.document()) {
         following.signal.throwIfAborted();
         sent.any = true;
-        await wire.say(chunk);
+        await wire.send(chunk);
       }
       sent.all = true;
     };
@@ -63,8 +63,8 @@ async function awaitClose({ clock }: RawLine, wire: RawConnection, signal: Abort
   wire.finish(lingerMs);
   const limit = AbortSignal.any([signal, clock.timeout(closeMs)]);
   while (wire.state === "open" && !limit.aborted) {
-    wire.take();
-    await wire.next(tickMs, limit);
+    wire.takeMessages();
+    await wire.waitForMessage(tickMs, limit);
   }
   return { source: "quote", final: wire.state === "broken" ? "unknown" : "completed", sent: true };
 }

@@ -70,10 +70,10 @@ export class RawJob {
   async resume(signal: AbortSignal): Promise<boolean> {
     const wire = await this.#line.open(signal);
     this.wire = wire;
-    wire.say(listen()).catch(() => undefined);
-    const told = await this.#line.answer(wire, this.#line.put(wire, "STATUS", "PAGECOUNT"), answerMs, signal);
+    wire.send(listen()).catch(() => undefined);
+    const told = await this.#line.readResponse(wire, this.#line.sendQuery(wire, "STATUS", "PAGECOUNT"), answerMs, signal);
     for (const answer of told ?? []) this.heard = hear(this.heard, answer, this.token);
-    this.sentAll();
+    this.markAllSent();
     return this.heard.counter !== undefined;
   }
 
@@ -96,15 +96,15 @@ export class RawJob {
   async giveUp(byPerson: boolean): Promise<FinalState> {
     this.cut = !this.sent.all;
     if (this.cut) {
-      this.wire?.say(closeJob(this.token)).catch(() => undefined);
-      this.sentAll();
+      this.wire?.send(closeJob(this.token)).catch(() => undefined);
+      this.markAllSent();
     }
     const final = (await this.watch(this.#line.clock.timeout(cancelLimitMs))) ?? "unknown";
     if (!this.cut || final === "unknown") return final;
     return byPerson ? "canceled" : "aborted";
   }
 
-  sentAll(): void {
+  markAllSent(): void {
     this.sent = { any: true, all: true, allAt: this.#line.clock.monotonic() };
     // One that never said a word has no other way to learn that this was all.
     if (this.wire?.heardAt === undefined && !this.#line.talks) this.wire?.finish(2 * lingerMs);
@@ -143,16 +143,16 @@ export class RawJob {
       if (this.sent.all && wire.heardAt !== undefined && now - askedAt > (soon ? askMs : askAgainMs)) {
         askedAt = now;
         answers = this.heard.answers;
-        this.#line.put(wire, "STATUS", "PAGECOUNT");
+        this.#line.sendQuery(wire, "STATUS", "PAGECOUNT");
       }
       this.#tell(this.#howItGoes(wire, now));
-      await wire.next(tickMs, signal);
+      await wire.waitForMessage(tickMs, signal);
     }
     return undefined;
   }
 
   /** A document that is given up must not go on arriving. */
-  leave(): void {
+  close(): void {
     for (const wire of new Set([this.#first, this.wire])) {
       if (this.cut || !this.sent.all) wire?.drop();
       else wire?.finish();
@@ -162,7 +162,7 @@ export class RawJob {
   /** Reads new answers. Says whether something moved. */
   #listen(wire: RawConnection): boolean {
     const before = this.heard;
-    for (const message of wire.take()) {
+    for (const message of wire.takeMessages()) {
       const answer = this.original ? this.#nested.translate(message) : message;
       if (answer) this.heard = hear(this.heard, answer, this.token);
     }
@@ -205,8 +205,8 @@ export class RawJob {
       return false;
     }
     this.heard = { ...this.heard, missed: true };
-    this.wire.say(listen()).catch(() => undefined);
-    this.#line.put(this.wire, "STATUS", "PAGECOUNT");
+    this.wire.send(listen()).catch(() => undefined);
+    this.#line.sendQuery(this.wire, "STATUS", "PAGECOUNT");
     return true;
   }
 

@@ -50,19 +50,19 @@ export class RawLine {
   }
 
   /** The words its answer ends with. Not waited for: a printer amid something else takes the question later. */
-  put(wire: RawConnection, ...about: readonly Category[]): string {
+  sendQuery(wire: RawConnection, ...about: readonly Category[]): string {
     this.#questions += 1;
     const echo = `quoin ${this.clock.now()} ${this.#questions}`;
-    wire.say(question(echo, ...about)).catch(() => undefined);
+    wire.send(question(echo, ...about)).catch(() => undefined);
     return echo;
   }
 
-  async answer(wire: RawConnection, echo: string, ms: number, signal: AbortSignal): Promise<PjlAnswers> {
+  async readResponse(wire: RawConnection, echo: string, ms: number, signal: AbortSignal): Promise<PjlAnswers> {
     const limit = AbortSignal.any([signal, this.clock.timeout(ms)]);
     const told: PjlAnswer[] = [];
     while (!limit.aborted && wire.state === "open") {
-      await wire.next(ms, limit);
-      for (const answer of wire.take()) {
+      await wire.waitForMessage(ms, limit);
+      for (const answer of wire.takeMessages()) {
         if (answer.kind === "echo" && answer.words === echo) return told;
         told.push(answer);
       }
@@ -72,13 +72,13 @@ export class RawLine {
   }
 
   /** All that it says of itself, by the answer to `echo`. One that talked before and is silent now has another's job, and can what it could. */
-  async abilities(
+  async readAbilities(
     wire: RawConnection,
     echo: string,
     ms: number,
     signal: AbortSignal,
   ): Promise<PjlAbilities & { readonly told: PjlAnswers }> {
-    const told = await this.answer(wire, echo, ms, signal);
+    const told = await this.readResponse(wire, echo, ms, signal);
     if (told) this.able = abilitiesOf(readTold(told), this.clock.now(), this.believed);
     this.talks = told !== undefined || this.talks === true;
     return { ...(this.able ?? this.believed), told };
@@ -90,7 +90,7 @@ export class RawLine {
     try {
       // One that never answered may print the question.
       if (this.talks === false || this.isMute) return { state: "idle", reasons: [] };
-      const told = await this.answer(wire, this.put(wire, "STATUS"), answerMs, signal);
+      const told = await this.readResponse(wire, this.sendQuery(wire, "STATUS"), answerMs, signal);
       return conditionIn(told) ?? { state: told || !this.talks ? "idle" : "processing", reasons: [] };
     } finally {
       wire.finish();

@@ -35,6 +35,6 @@ export async function recall(
     const final = (await job.watch(following.signal, lostAfterMs)) ?? "unknown";
     return evidenceOf(job.heard, job.heard.end || final === "aborted" ? final : "unknown", true);
   } finally {
-    job.leave();
+    job.close();
   }
 }

@@ -97,7 +97,7 @@ export class RawConnection {
   }
 
   /** Resolves once the network has taken it; rejects when the connection is over. */
-  async say(bytes: Uint8Array | string): Promise<void> {
+  async send(bytes: Uint8Array | string): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#socket.write(typeof bytes === "string" ? Buffer.from(bytes, "latin1") : bytes, (error) =>
         error ? reject(error) : resolve(),
@@ -107,14 +107,14 @@ export class RawConnection {
   }
 
   /** Answers since the last call. */
-  take(): readonly PjlAnswer[] {
+  takeMessages(): readonly PjlAnswer[] {
     const heard = this.#heard;
     this.#heard = [];
     return heard;
   }
 
   /** Until something is heard, the connection is over, `ms` have passed or the signal aborts. */
-  async next(ms: number, signal: AbortSignal): Promise<void> {
+  async waitForMessage(ms: number, signal: AbortSignal): Promise<void> {
     if (this.#heard.length > 0) return;
     const woken = new AbortController();
     this.#wake = () => woken.abort();

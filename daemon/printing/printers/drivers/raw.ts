@@ -36,7 +36,7 @@ export function createPrinterAt(line: RawLine): PrinterDevice {
       const wire = await line.open(signal);
       try {
         if (line.isMute) return line.believed.capabilities;
-        return (await line.abilities(wire, line.put(wire, ...everything), answerMs, signal)).capabilities;
+        return (await line.readAbilities(wire, line.sendQuery(wire, ...everything), answerMs, signal)).capabilities;
       } finally {
         wire.finish();
       }
@@ -66,11 +66,11 @@ async function attention(
   // One that never answered is not waited for where what is believed of it will do; if it talks by now, the job hears it.
   if (line.talks === false && missingFeatures(order, line.believed.capabilities).length === 0)
     return { ...line.believed, told: undefined };
-  const echo = line.put(wire, ...everything);
-  const able = await line.abilities(wire, echo, firstAnswerMs, following.signal);
+  const echo = line.sendQuery(wire, ...everything);
+  const able = await line.readAbilities(wire, echo, firstAnswerMs, following.signal);
   if (able.told || !line.talks) return able;
   following.progress({ state: "waiting" });
-  const later = await line.abilities(wire, echo, busyLimitMs, following.signal);
+  const later = await line.readAbilities(wire, echo, busyLimitMs, following.signal);
   if (later.told) return later;
   throw failed("another job has the printer", "later", "printer-busy");
 }
@@ -100,7 +100,7 @@ async function print(line: RawLine, order: PrintOrder, following: JobWatcher): P
     return await transfer(job, wire, frame, following.signal);
   } finally {
     line.job = undefined;
-    job.leave();
+    job.close();
   }
 }
 
@@ -114,14 +114,14 @@ async function transfer(
   const broken = new AbortController();
   const stop = AbortSignal.any([signal, broken.signal]);
   const send = async (): Promise<void> => {
-    await wire.say(frame.before);
+    await wire.send(frame.before);
     for await (const chunk of frame.document()) {
       if (stop.aborted) return;
       job.sent.any = true;
-      await wire.say(chunk);
+      await wire.send(chunk);
     }
-    await wire.say(frame.after?.() ?? "");
-    if (!stop.aborted) job.sentAll();
+    await wire.send(frame.after?.() ?? "");
+    if (!stop.aborted) job.markAllSent();
   };
   send().catch((error: unknown) => broken.abort(error));
   const final = await job.watch(stop);

@@ -33,7 +33,7 @@ export interface SimulatedPrinter {
   readonly trouble: Trouble | undefined;
   /** Newest last. */
   readonly sides: readonly PrintedSide[];
-  hinder(trouble: Trouble | undefined): void;
+  setTrouble(trouble: Trouble | undefined): void;
 }
 
 /** Slow enough to be watched, quick enough to be waited for. */
@@ -137,7 +137,7 @@ class PlayedPrinter implements SimulatedPrinter {
     return this.#sides;
   }
 
-  hinder(trouble: Trouble | undefined): void {
+  setTrouble(trouble: Trouble | undefined): void {
     this.#trouble = trouble;
     for (const again of this.#waiting) again();
   }

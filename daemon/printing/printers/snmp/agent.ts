@@ -81,7 +81,7 @@ export class Agent {
     const over = signal ? AbortSignal.any([signal, limit]) : limit;
     const refusals: PrinterTrouble[] = [];
     for (const way of this.#ways) {
-      const told = await SnmpLine.to(this.#host, way, over, read).catch((error: unknown) => {
+      const told = await SnmpLine.withConnection(this.#host, way, over, read).catch((error: unknown) => {
         if (isFault(error) && error.trouble?.startsWith("snmp-")) refusals.push(error.trouble);
         return undefined;
       });

@@ -83,7 +83,7 @@ class Pages {
   /** A count that was read between the jobs of this box. */
   between(lifeCount: LifeCount | undefined): Pick<PrinterStatus, "lifeCount"> {
     if (lifeCount === undefined || this.#printing > 0) return {};
-    this.#foreignPages.look(lifeCount);
+    this.#foreignPages.recordCount(lifeCount);
     return { lifeCount };
   }
 
@@ -116,7 +116,7 @@ class Pages {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;
     const wereNone = this.#foreignPages.none;
-    return this.#foreignPages.look(count) === 0 && wereNone && count.count !== this.#stuckAt
+    return this.#foreignPages.recordCount(count) === 0 && wereNone && count.count !== this.#stuckAt
       ? count
       : undefined;
   }

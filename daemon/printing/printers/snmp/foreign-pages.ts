@@ -25,7 +25,7 @@ export class ForeignPageDetector {
   }
 
   /** Count between two jobs of ours. Answers how many pages came from other senders. */
-  look(count: LifeCount): number {
+  recordCount(count: LifeCount): number {
     const before = this.#known;
     this.#known = count;
     if (before?.unit !== count.unit || count.count < before.count) return 0;

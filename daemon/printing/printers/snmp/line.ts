@@ -60,7 +60,7 @@ export class SnmpLine {
   }
 
   /** Gives `act` a line to this host and closes it. Throws Fault printer-failed where nothing answers, and what `act` throws. */
-  static async to<T>(
+  static async withConnection<T>(
     host: string,
     deps: SnmpDeps,
     signal: AbortSignal,
@@ -154,7 +154,7 @@ export class SnmpLine {
     const id = this.#newId();
     const session = new SnmpSession({ name: "" }, this.#deps);
     return (
-      (await this.#exchange(session.question(id, []), (bytes) => session.hear(bytes, id), wantsUserMs)) ===
+      (await this.#exchange(session.buildRequest(id, []), (bytes) => session.hear(bytes, id), wantsUserMs)) ===
       "again"
     );
   }
@@ -164,7 +164,7 @@ export class SnmpLine {
     for (let tries = 0, silences = 0; tries < mostTries && silences < waitsMs.length; tries++) {
       const id = this.#newId();
       const heard = await this.#exchange(
-        session.question(id, oids),
+        session.buildRequest(id, oids),
         (bytes) => session.hear(bytes, id),
         waitsMs[silences] ?? 0,
       );

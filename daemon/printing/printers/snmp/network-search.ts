@@ -65,7 +65,7 @@ export async function askAround(
     const questions = asked.map((version) =>
       encodeGetNext(version, access.community, requestId, [...columns.state, location]),
     );
-    for (const user of users.slice(0, 1)) questions.push(new SnmpSession(user, deps).question(requestId, []));
+    for (const user of users.slice(0, 1)) questions.push(new SnmpSession(user, deps).buildRequest(requestId, []));
     for (const question of questions) {
       let socket = await opened();
       for (const [i, address] of addressesOn(interfaces).entries()) {
@@ -97,7 +97,7 @@ async function asOneOf(
       const [place] = [...(await line.rows([location], 1)).values()].flat();
       return state && { address, model: state.model, place: placeIn(place) };
     };
-    const printer = await SnmpLine.to(address, { ...deps, session }, deps.clock.timeout(userMs), read).catch(
+    const printer = await SnmpLine.withConnection(address, { ...deps, session }, deps.clock.timeout(userMs), read).catch(
       () => undefined,
     );
     if (printer) return printer;

@@ -58,7 +58,7 @@ export class SnmpSession {
   }
 
   /** `id`: new each time, for by it an answer is known to be none of yesterday's. */
-  question(id: number, oids: readonly string[]): Uint8Array {
+  buildRequest(id: number, oids: readonly string[]): Uint8Array {
     const engine = this.#engine;
     const plain = Uint8Array.from(
       wrap(

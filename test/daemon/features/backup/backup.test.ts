@@ -138,7 +138,7 @@ describe("a backup of a box that works on meanwhile", () => {
     assert.ok(ids.includes("in-the-outbox/0"));
     assert.equal(
       restored.books.balances().find(({ account }) => account === `user.${ann}`)?.balance,
-      restored.accounting.ask({ name: "user-credit", user: ann })?.balance,
+      restored.accounting.query({ name: "user-credit", user: ann })?.balance,
     );
     assert.equal(readFileSync(join(data, "secrets", "pepper.key"), "utf8"), "pepper");
     await again.close();

@@ -108,7 +108,7 @@ test("one that is awaited comes back by a token as who it was, once; a box of an
   world.from = fresh;
   world.must({ name: "init-box", by, box: fresh, boxName: "new", incarnation: "i2", currency: "EUR" });
   world.must({ name: "add-join-token", by, hash: "t" });
-  assert.deepEqual(world.propose(joining("box-other" as BoxId, "t", true)), { refused: "box-not-awaited" });
+  assert.deepEqual(world.execute(joining("box-other" as BoxId, "t", true)), { refused: "box-not-awaited" });
   const back = world.must(joining(second, "t", true));
   assert.deepEqual([back.awaited, back.revoked, back.fingerprint], [undefined, [second], `f-${second}`]);
   assert.deepEqual(
@@ -117,6 +117,6 @@ test("one that is awaited comes back by a token as who it was, once; a box of an
     "its journal goes on where the backup has it",
   );
   world.must({ name: "add-join-token", by, hash: "u" });
-  assert.deepEqual(world.propose(joining(second, "u", true)), { refused: "box-not-awaited" });
+  assert.deepEqual(world.execute(joining(second, "u", true)), { refused: "box-not-awaited" });
   assert.deepEqual(world.breaches(), []);
 });

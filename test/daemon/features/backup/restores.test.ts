@@ -52,7 +52,7 @@ async function place(t: TestContext, more: Partial<RestoreParts> = {}) {
     box,
     config: { box: { name: "Corridor" } },
     accounting: {
-      ask: (() => [
+      query: (() => [
         held("j-1"),
         held("j-new"),
         { id: "j-out", state: "processing", reservation: "r" },
@@ -80,7 +80,7 @@ async function* bytes(text = "a backup") {
 
 test("what is in it, what the books say that it does not, and what becomes of documents", async (t) => {
   const { restores } = await place(t);
-  const view = await restores.take(bytes());
+  const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));
   assert.deepEqual(
     [view.box, view.rows, view.bytes, view.confirm, view.printing],
@@ -88,14 +88,14 @@ test("what is in it, what the books say that it does not, and what becomes of do
   );
   assert.deepEqual(view.lost, { rows: 3, jobs: 1, paidIn: 50_000, charged: 3_000, goesOn: true, since: 4 });
   assert.deepEqual(view.documents, { here: 2, kept: 2, missing: 1 });
-  assert.deepEqual(await restores.brought(), view, "a page that is loaded again sees the same");
+  assert.deepEqual(await restores.findUploaded(), view, "a page that is loaded again sees the same");
 });
 
 test("another box's: all that stands here goes, and so do the documents", async (t) => {
   const { restores, decisions } = await place(t, {
     prepareRestore: async () => ({ ...prepared, box: "b-2" as BoxId, hash: "of other books" }),
   });
-  const view = await restores.take(bytes());
+  const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));
   assert.deepEqual([view.box.same, view.lost.goesOn, view.lost.rows], [false, false, 6]);
   assert.deepEqual(view.documents, { here: 2, kept: 0, missing: 2 });
@@ -109,7 +109,7 @@ test("begun by the name of this box only, once, and what was brought stays until
     await restores.begin({ id: "none", name: "corridor", by }),
     refuse("backup-unusable", { detail: "backup-gone" }),
   );
-  const view = await restores.take(bytes());
+  const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));
   const wrong = await restores.begin({ id: view.id, name: "corridors", by });
   assert.deepEqual(wrong, refuse("bad-input", { field: "name", detail: "box-name", box: "Corridor" }));
@@ -119,7 +119,7 @@ test("begun by the name of this box only, once, and what was brought stays until
     { places: prepared.places, ofAnother: false, asked: { id: view.id, by, madeAt: 5, rowsLost: 3 } },
   ]);
   assert.deepEqual(
-    await restores.take(bytes()),
+    await restores.upload(bytes()),
     refuse("restore-under-way"),
     "nothing takes its place any more",
   );
@@ -132,18 +132,18 @@ test("one at a time; what cannot be used, is empty or stops amid it leaves nothi
   };
   const checked = Promise.withResolvers<void>();
   const { data, restores } = await place(t, { prepareRestore: () => checked.promise.then(newer) });
-  const first = restores.take(bytes());
-  assert.deepEqual(await restores.take(bytes()), refuse("restore-under-way"));
+  const first = restores.upload(bytes());
+  assert.deepEqual(await restores.upload(bytes()), refuse("restore-under-way"));
   checked.resolve();
   assert.deepEqual(await first, refuse("backup-unusable", { detail: "backup-newer" }));
-  assert.deepEqual(await restores.take(bytes("")), refuse("backup-unusable", { detail: "backup-empty" }));
+  assert.deepEqual(await restores.upload(bytes("")), refuse("backup-unusable", { detail: "backup-empty" }));
   const cut = (async function* () {
     yield* bytes();
     throw new Error("the line is cut");
   })();
-  assert.deepEqual(await restores.take(cut), refuse("backup-unusable", { detail: "backup-cut" }));
+  assert.deepEqual(await restores.upload(cut), refuse("backup-unusable", { detail: "backup-cut" }));
   assert.ok(!existsSync(join(data, "restoring")));
-  assert.equal(await restores.brought(), undefined);
+  assert.equal(await restores.findUploaded(), undefined);
 });
 
 test("one in which nobody could sign in is refused, and the last failure is told", async (t) => {
@@ -151,6 +151,6 @@ test("one in which nobody could sign in is refused, and the last failure is told
     prepareRestore: async () => ({ ...prepared, hasAdministrator: false }),
     restored: { is: "undone", why: "the currency" },
   });
-  assert.deepEqual(await restores.take(bytes()), refuse("backup-unusable", { detail: "backup-unclaimed" }));
+  assert.deepEqual(await restores.upload(bytes()), refuse("backup-unusable", { detail: "backup-unclaimed" }));
   assert.equal(restores.failure, "the currency");
 });

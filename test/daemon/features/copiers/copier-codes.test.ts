@@ -117,7 +117,7 @@ test("a box that takes a copier over charges none of the pages that the box befo
   assert.equal(moved.json.box, annex, moved.stdout);
   assert.match((await upload(40)).text, /The box annex counts/);
   const copier = { name: "library" as never, box: it.box.deps.box };
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "set-copier",
     by: { kind: "operator", name: "test" },
     copier,

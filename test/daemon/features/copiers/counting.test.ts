@@ -161,7 +161,7 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
   assert.equal(copiers.visit(terminal, { user: ann, copied: () => undefined }), undefined);
   assert.match(await findingsOf(place), /copier-elsewhere/);
 
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "set-copier",
     by,
     copier: { name: library, box: it.box.deps.box },
@@ -174,7 +174,7 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
 
 test("a card that comes while the copier is being saved opens it", async (t) => {
   const { it, by, copiers, signIn, booked } = await servedCopier(t, locked);
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "set-copier",
     by,
     copier: { name: library, title: "Library" },

@@ -18,7 +18,7 @@ const skip = needs("snmpd");
 
 /** Waits until the box has reported what it found in the machine. */
 const reported = ({ it, passUntil }: Awaited<ReturnType<typeof servedMachine>>): Promise<void> =>
-  passUntil("the report", () => it.box.deps.accounting.ask({ name: "copiers" })[0]?.found !== undefined);
+  passUntil("the report", () => it.box.deps.accounting.query({ name: "copiers" })[0]?.found !== undefined);
 
 test("what a model lacks of its profile is shown as unknown, and its scans are booked when they arrive", {
   skip,

@@ -34,8 +34,8 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
   const it = await furnished();
   const { deps, world } = it.box;
   const clock = new PatientClock(systemClock.now());
-  const { propose } = deps.accounting;
-  const telling: Accounting["propose"] = async (command) => {
+  const { execute: propose } = deps.accounting;
+  const telling: Accounting["execute"] = async (command) => {
     const outcome = await propose(command);
     if (command.name === "set-copier") it.box.tell({ kind: "config", revision: world.revision });
     return outcome;
@@ -85,7 +85,7 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
     copier: { name: library, address: "127.0.0.1", terminal: "hall" as TerminalName, ...copier },
   });
   await passUntil("the first look", () => record()?.look !== undefined);
-  const ann = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const ann = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   return {
     it,
     world,

@@ -85,7 +85,7 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
     reservation,
     reason: "streaks",
   } as const;
-  assert.ok(isRefusal(world.propose({ ...refund, amount: money(price + 100) })));
+  assert.ok(isRefusal(world.execute({ ...refund, amount: money(price + 100) })));
   world.must({ ...refund, amount: money(price) });
   assert.deepEqual(world.breaches(), []);
 });
@@ -104,7 +104,7 @@ test("A3 that a rule refuses is charged and listed, and waits with its size whil
   await machine.press({ copy: 1 });
   await booked(1);
   const { accounting } = it.box.deps;
-  const { propose } = accounting;
+  const { execute: propose } = accounting;
   Object.assign(accounting, { propose: () => Promise.reject(new Error("cut off")) });
   await machine.press({ "copy-a3": 2 });
   await passUntil("a try to book", () => record()?.unbooked[0]?.job !== undefined);

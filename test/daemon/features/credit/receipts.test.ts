@@ -22,7 +22,7 @@ test("the receipts of a month and its VAT are the same money, to the last digit"
   await using it = await furnished();
   const { world, deps } = it.box;
   const ann = await browser(it, "ann");
-  const id = (deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id as UserId;
+  const id = (deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id as UserId;
   const price = (body: object) => ask(it.socket, "PUT", "/api/v1/prices/default", { body });
   const print = async (title: string): Promise<void> => {
     const { json } = await ask(ann, "GET", "/api/v1/me/printers");
@@ -91,7 +91,7 @@ test("what is given back of a print lowers the VAT of the month, once, and the j
     (await ask(it.socket, "PUT", "/api/v1/prices/default", { body: { mono: 333, vat: 200 } })).status,
     200,
   );
-  const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const job = it.box.hold("Stained", id).id as JobId;
   const sent = { body: { printer: "hall", shown: 666 }, headers: { "idempotency-key": `print-${job}` } };
   assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
@@ -146,7 +146,7 @@ test("what is given back of a print lowers the VAT of the month, once, and the j
 test("by a number that two jobs had, nobody is given another's money; a number is this box's, or of the box that is named", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const north = "north-id" as BoxId;
   const by = { kind: "operator", name: "test" } as const;
   it.box.world.must({ name: "add-join-token", by, hash: "token" });
@@ -218,7 +218,7 @@ test("where several boxes have one name, a job's number still says whose it is",
     });
     return id as BoxId;
   };
-  const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const waits = (spoolBox: BoxId) => it.box.hold("Essay", id, { number: 7, spoolBox }).id;
   const boxes = [joins("a-first", "quoin"), joins("b-second", "quoin"), joins("c-former", "north")];
   world.must({ name: "remove-box", by, box: "c-former" as BoxId, reason: "broken" });
@@ -237,7 +237,7 @@ test("where several boxes have one name, a job's number still says whose it is",
 test("a charge that was found right is to be looked at no more", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const job = it.box.hold("Essay", id).id as JobId;
   const sent = { body: { printer: "hall", shown: 1_000 }, headers: { "idempotency-key": "print-the-essay" } };
   assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
@@ -301,7 +301,7 @@ test("a receipt says what was not paid: on an account without a limit, and where
   await using it = await furnished();
   const { world, deps } = it.box;
   const ann = await browser(it, "ann");
-  const { id } = deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   world.must({
     name: "change-user",
     by: { kind: "operator", name: "test" },
@@ -376,7 +376,7 @@ test("a month begins and ends by the clock of the place, also where that was put
 test("an operator refunds pages at their price, and grants a request for pages that cost nothing", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const put = async (path: string, body: object) =>
     (await ask(it.socket, "PUT", `/api/v1/${path}`, { body })).json;
   const used = async () => (await ask(it.socket, "GET", "/api/v1/quotas/user/ann")).json.lines[0].used;

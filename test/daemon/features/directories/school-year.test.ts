@@ -40,7 +40,7 @@ const query = (it: ServedBox): URLSearchParams =>
 
 const stateOf = async (it: ServedBox) => {
   const { users } = (await ask(it.web, "GET", "/api/v1/users")).json;
-  const quotas = it.box.deps.accounting.ask({ name: "quotas" }).map(({ limits }) => limits);
+  const quotas = it.box.deps.accounting.query({ name: "quotas" }).map(({ limits }) => limits);
   return JSON.stringify([
     users.map(({ login, department, balance, groups, endsAt }: Record<string, unknown>) => [
       login,

@@ -151,7 +151,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
     raw: "login;pin\nbob;73519\neve;73520\nzoe;73521",
     headers: { "content-type": "application/octet-stream" },
   };
-  const { propose } = deps.accounting;
+  const { execute: propose } = deps.accounting;
   // The upkeep comes just when the request is kept, and the state does not know it yet.
   const asking = async (...asked: Parameters<typeof propose>) => {
     if (asked[0].name === "ask-approval") await carryOutApprovedActs(deps);

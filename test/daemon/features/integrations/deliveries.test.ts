@@ -147,7 +147,7 @@ test("one box delivers; another takes over once it is silent", async () => {
 
 test("the box itself and what no receiver is are refused before anything is sent", async () => {
   const guard = new Guard();
-  guard.listens([8080]);
+  guard.addOwnPorts([8080]);
   assert.equal(refusesReceiver(guard, "http://127.0.0.1:8080/api"), "own-address");
   assert.equal(refusesReceiver(guard, "http://169.254.169.254/latest"), "no-receiver");
   assert.equal(refusesReceiver(guard, "http://10.1.2.3:25/"), "no-receiver");

@@ -14,7 +14,7 @@ test("a required field is asked for, checked, and kept in the history", async ()
   await using it = await furnished();
   assert.equal((await ask(it.web, "PUT", "/api/v1/job-fields", { body: { fields } })).status, 200);
   const ann = await browser(it, "ann");
-  const user = (it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id as UserId;
+  const user = (it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id as UserId;
   const job = it.box.hold("Essay", user);
   const mine = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
   assert.equal((await mine()).asked.fields, true);

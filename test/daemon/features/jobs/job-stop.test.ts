@@ -46,7 +46,7 @@ function waiting() {
   });
   const { id: job } = fake.hold("letter", ann);
   const deps: BoxParts = { ...fake.deps, log: quiet };
-  const isThere = (): boolean => deps.accounting.ask({ name: "job", id: job }) !== undefined;
+  const isThere = (): boolean => deps.accounting.query({ name: "job", id: job }) !== undefined;
   return { clock, fake, deps, job, isThere, deletion: { job, by, reason: "sent twice" } };
 }
 
@@ -93,8 +93,8 @@ test("a job that another box released meanwhile is stopped and deleted", async (
   const propose = (async (command: Command) =>
     command.name === "delete-later"
       ? refuse("box-cut-off")
-      : linked.accounting.propose(command)) as BoxParts["accounting"]["propose"];
-  const deps: BoxParts = { ...linked, accounting: { ...linked.accounting, propose } };
+      : linked.accounting.execute(command)) as BoxParts["accounting"]["execute"];
+  const deps: BoxParts = { ...linked, accounting: { ...linked.accounting, execute: propose } };
   await deleteSoon(deps, deletion, 10, "en");
   assert.ok(!isRefusal(await deps.release({ id: "c-2" as CommandId, job, printer: hall, by: asAnn })));
   assert.deepEqual(await keepJob(elsewhere(deps, clock), job, by), refuse("job-not-possible"));
@@ -108,7 +108,7 @@ test("a document at a silent box is decided at once: a box that is cut off says 
   const silent: BoxParts = { ...deps, away: () => ({ box: "south" }) };
   const cutOff: BoxParts = {
     ...silent,
-    accounting: { ...deps.accounting, propose: async () => refuse("box-cut-off") as never },
+    accounting: { ...deps.accounting, execute: async () => refuse("box-cut-off") as never },
   };
   assert.deepEqual(await deleteSoon(cutOff, deletion, 10, "en"), refuse("box-cut-off"));
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
@@ -122,9 +122,9 @@ test("a store that does not answer when the time is over is asked again", async 
   const propose = (async (command: Command) => {
     if (command.name === "cancel-job" && asked++ === 0)
       throw new Fault("store-unavailable", "no answer", { retry: "later" });
-    return deps.accounting.propose(command);
-  }) as BoxParts["accounting"]["propose"];
-  await deleteSoon({ ...deps, accounting: { ...deps.accounting, propose } }, deletion, 10, "en");
+    return deps.accounting.execute(command);
+  }) as BoxParts["accounting"]["execute"];
+  await deleteSoon({ ...deps, accounting: { ...deps.accounting, execute: propose } }, deletion, 10, "en");
   clock.advance(10_000);
   await settled();
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, true]);

@@ -87,7 +87,7 @@ async function uploadTo(fake: FakeBox, { document, title, user }: Upload) {
 const taking = { address: () => address, onlyEncrypted: () => false, log: createLog({ level: "error" }) };
 
 const held = ({ deps }: FakeBox, user: UserId = amelie) =>
-  deps.accounting.ask({ name: "jobs", user }).map(({ title }) => title);
+  deps.accounting.query({ name: "jobs", user }).map(({ title }) => title);
 
 test("a signed mail becomes a job for each document, once, and the answer says price, place and what was wrong", async (t) => {
   await using answers = await startSmtpServer();
@@ -150,7 +150,7 @@ test("an unsigned mail, or one with a second author, waits for its owner's word,
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const strengths = (): string[] =>
-    fake.deps.accounting.ask({ name: "jobs", user: amelie }).map(({ sender }) => sender.strength);
+    fake.deps.accounting.query({ name: "jobs", user: amelie }).map(({ sender }) => sender.strength);
   const uploads: (string | undefined)[] = [];
   const { upload } = fake.deps;
   const watched: typeof upload = (one) => {

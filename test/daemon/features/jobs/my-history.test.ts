@@ -6,7 +6,7 @@ import type { User } from "../../../../daemon/domain/user.ts";
 import { ask, browser, type Endpoint, furnished, type ServedBox } from "../../http/asking.ts";
 
 const annOf = ({ box }: ServedBox): UserId =>
-  (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
+  (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
 
 async function print(it: ServedBox, door: Endpoint, title: string): Promise<void> {
   const job = it.box.hold(title, annOf(it));

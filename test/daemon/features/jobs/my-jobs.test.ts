@@ -9,7 +9,7 @@ import type { User } from "../../../../daemon/domain/user.ts";
 import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId =>
-  (box.deps.accounting.ask({ name: "user-by-login", login }) as User).id;
+  (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
 test("pages are written as people write them; what is none of the document's is told, and nothing changes", async () => {
   await using it = await furnished();
@@ -206,7 +206,7 @@ test("of a document that was sent twice the second says so, and only while it wa
   const two = it.box.hold("Essay", userOf(it, "ann"));
   assert.ok(two.document);
   const document = { ...two.document, sentTwice: true } as const;
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "describe-document",
     by: { kind: "box", name: "test" },
     job: two.id,
@@ -243,7 +243,7 @@ test("a job sent for later says when it prints by itself, where it is surely min
     number: 4711,
     sender: { ...job.sender, strength: "named" },
   } as const;
-  await it.box.deps.accounting.propose({ name: "accept-job", by: change.by, job: named });
+  await it.box.deps.accounting.execute({ name: "accept-job", by: change.by, job: named });
   const jobs: { number: number; later?: string }[] = (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs;
   assert.deepEqual(
     new Map(jobs.map(({ number, later }) => [number, later])),
@@ -259,7 +259,7 @@ test("where a card prints, or a word of mine is awaited, no job says that it pri
   const ann = await browser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const by = { kind: "operator", name: "test" } as const;
-  const { propose } = it.box.deps.accounting;
+  const { execute: propose } = it.box.deps.accounting;
   const later = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].later;
   const printing = (mode: "direct" | "pull") =>
     propose({

@@ -98,7 +98,7 @@ test("a cloud whose address is the box's own is not spoken to, and one that is a
   const cloud = await startNextcloud();
   await using it = await furnished();
   const guard = new Guard();
-  guard.listens([Number(new URL(cloud.address).port)]);
+  guard.addOwnPorts([Number(new URL(cloud.address).port)]);
   withCloud(it, cloud.address, guard);
   const ann = await browser(it, "ann");
   const begin = async () => (await ask(ann, "POST", `${at}/sign-in`, { body: {} })).json.code;

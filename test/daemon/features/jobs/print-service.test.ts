@@ -84,8 +84,8 @@ test("a job let go and canceled at once does not come back", async () => {
     await turn();
   }
   await arrivals.idle();
-  assert.equal(accounting.ask({ name: "job", id: job.id }), undefined);
-  assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.state, "canceled");
+  assert.equal(accounting.query({ name: "job", id: job.id }), undefined);
+  assert.equal(accounting.query({ name: "ended-job", id: job.id })?.state, "canceled");
 });
 
 test("a job canceled while it waits for a busy printer is gone, not held again", async () => {
@@ -107,7 +107,7 @@ test("a job canceled while it waits for a busy printer is gone, not held again",
   const canceling = service.cancel(job.id, by);
   prints = false;
   assert.deepEqual(await canceling, { done: true });
-  assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.state, "canceled", "before it is answered");
+  assert.equal(accounting.query({ name: "ended-job", id: job.id })?.state, "canceled", "before it is answered");
 });
 
 test("a printer that takes long to stop keeps nobody who cancels waiting", async () => {
@@ -117,7 +117,7 @@ test("a printer that takes long to stop keeps nobody who cancels waiting", async
   await turn();
   clock.advance(1_000);
   assert.deepEqual(await canceling, { done: true });
-  assert.equal(accounting.ask({ name: "job", id: job.id })?.id, job.id);
+  assert.equal(accounting.query({ name: "job", id: job.id })?.id, job.id);
 });
 
 test("whoever sent a job that is not taken, or not printed at once, is told why; nobody else, and nothing of a request in a wrong order", async () => {
@@ -128,12 +128,12 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
     [{ refused: "job-not-possible" }, ["account-limit-reached"]],
   ] as const) {
     const { accounting, service, job } = stage(undefined, refusal);
-    await accounting.propose({
+    await accounting.execute({
       name: "set-notices",
       by,
       notices: { events: { refused: "info" }, lowCredit: money(0) },
     });
-    await accounting.propose({
+    await accounting.execute({
       name: "add-user",
       by,
       user: ann,
@@ -152,13 +152,13 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
     const sender = { strength: "named", named: "ann", address: "192.0.2.7" } as const;
     await service.submit({ ...submission, sender: { ...sender, user: ann } }, "application/pdf", nothing());
     await service.submit({ ...submission, sender }, "application/pdf", nothing());
-    service.notTaken(
+    service.notifyRefusal(
       { sender: { ...sender, user: ann }, title: "Essay" },
       { refused: "account-limit-reached", with: { missing: 1 } },
     );
     await turn();
     assert.deepEqual(
-      accounting.ask({ name: "messages", user: ann }).map(({ problem, title }) => [problem, title]),
+      accounting.query({ name: "messages", user: ann }).map(({ problem, title }) => [problem, title]),
       told.map((problem) => [problem, "Essay"]),
     );
   }

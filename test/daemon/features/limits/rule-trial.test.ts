@@ -19,7 +19,7 @@ test("rules of before are brought back as they were, and count as the newest", a
 
 test("a rule is tried on the last prints, and changes none", async () => {
   await using it = await furnished();
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   assert.ok(ann);
   for (const title of ["Report", "Recipe"]) {
     const { id } = it.box.hold(title, ann.id);

@@ -28,7 +28,7 @@ function boxWithPrinter() {
   const watch = new AlertWatch(fake.deps);
   const pass = async (ms: number): Promise<void> => {
     for (let gone = 0; gone < ms; gone += 10_000) {
-      await watch.look();
+      await watch.poll();
       clock.advance(10_000);
       fake.world.now = clock.now();
     }
@@ -73,15 +73,15 @@ test("a jam leaves a row when it begins and one when it is over, however often t
 
 test("what a cut-off box saw begin and end is in the ledger when it is linked again, with its own times", async () => {
   const { fake, pass, stands } = boxWithPrinter();
-  const { propose } = fake.deps.accounting;
-  fake.deps.accounting.propose = () =>
+  const { execute: propose } = fake.deps.accounting;
+  fake.deps.accounting.execute = () =>
     Promise.reject(new Fault("store-unavailable", "cut off", { retry: "later" }));
   stands("stopped", "media-empty");
   await pass(10 * minuteMs);
   stands("idle");
   await pass(20 * minuteMs);
   assert.deepEqual(rowsOf(fake), []);
-  fake.deps.accounting.propose = propose;
+  fake.deps.accounting.execute = propose;
   await pass(minuteMs);
   assert.deepEqual(shown(rowsOf(fake)), [
     ["paper", 0],

@@ -67,7 +67,7 @@ test("paper that runs out is one mail to each who is told, one when it is over, 
   assert.deepEqual([mailsTo("office@school.example"), mailsTo("tech@school.example")], [1, 1]);
   // Another box sees the same, and sees it end.
   const other = "box-2" as BoxId;
-  const [incident = ""] = Object.keys(deps.accounting.ask({ name: "incidents" }));
+  const [incident = ""] = Object.keys(deps.accounting.query({ name: "incidents" }));
   const texts = { en: { sentence: "hall stands still", remedy: "-" } };
   world.must({ name: "report-incident", by: byBox, box: other, incident, texts });
   world.must({ name: "report-incident", by: byBox, box: other, incident });
@@ -121,5 +121,5 @@ test("a person who chose mail for low credit gets one, in their language, with t
   assert.deepEqual(mail.to, ["amelie@school.example"]);
   assert.match(mail.text, /^Subject: Low credit$/m);
   assert.match(mail.text, /^https?:\/\/print\.school\.example\S*\/my\/account$/m);
-  assert.equal(deps.accounting.ask({ name: "mail-orders" }).length, 0);
+  assert.equal(deps.accounting.query({ name: "mail-orders" }).length, 0);
 });

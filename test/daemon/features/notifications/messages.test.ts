@@ -8,7 +8,7 @@ import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const annOf = ({ box }: ServedBox): UserId =>
-  (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
+  (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
 const plain = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
 
 test("printed, low on credit, forgotten, unreadable: each told once, in a sentence, and closed one by one", async () => {

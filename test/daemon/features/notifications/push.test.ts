@@ -183,7 +183,7 @@ test("after a print the price reaches the person's phone, and a browser that is 
   );
   assert.ok(isSigned, "the push service knows the box by its key");
   assert.deepEqual(
-    deps.accounting.ask({ name: "push-addresses", user: amelie }).map(({ endpoint }) => endpoint),
+    deps.accounting.query({ name: "push-addresses", user: amelie }).map(({ endpoint }) => endpoint),
     ["https://fcm.googleapis.com/phone"],
   );
 });

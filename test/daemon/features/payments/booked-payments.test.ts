@@ -38,8 +38,8 @@ async function openSite(t: TestContext, count = 1) {
   const place = await openPlace(folder);
   t.after(() => place.close().then(() => rm(folder, { recursive: true })));
   const { accounting, books } = place;
-  await accounting.propose({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
-  await accounting.propose({
+  await accounting.execute({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
+  await accounting.execute({
     name: "set-payment-contract",
     by: operator,
     contract: { name: contract, provider: "stripe", mode: "live" },
@@ -55,12 +55,12 @@ async function openSite(t: TestContext, count = 1) {
       until: start,
       reference: `cs_${n}`,
     };
-    await accounting.propose({
+    await accounting.execute({
       name: "begin-payment",
       by: byBox,
       payment: { ...payment, mode: "live", state: "open" },
     });
-    await accounting.propose({
+    await accounting.execute({
       name: "credit-payment",
       by: byBox,
       id: creditOf(idOf(n)),
@@ -75,8 +75,8 @@ async function openSite(t: TestContext, count = 1) {
     ...place,
     records,
     trim,
-    stored: () => accounting.ask({ name: "payments" }).length,
-    balance: () => accounting.ask({ name: "user-credit", user: ann })?.balance,
+    stored: () => accounting.query({ name: "payments" }).length,
+    balance: () => accounting.query({ name: "user-credit", user: ann })?.balance,
     forget: async () => {
       const keeper = new Keeper({
         books: books.file,
@@ -91,7 +91,7 @@ async function openSite(t: TestContext, count = 1) {
     },
     reverse: (sum: number, by = byBox, round = reversalRound(records.find(first, ann) ?? {}, sum)) => {
       const total = money(sum);
-      return accounting.propose({
+      return accounting.execute({
         name: "reverse-payment",
         by,
         id: reversalOf(first, total, round),
@@ -131,7 +131,7 @@ test("forgotten payments are found by either id, by person and by time, and list
 
 test("reversals of a forgotten payment book only the difference, up and down, at the VAT of its row", async (t) => {
   const { accounting, books, forget, reverse, balance, stored } = await openSite(t);
-  await accounting.propose({ name: "set-vat", by: operator, vat: { due: "payment", permille: 55 } });
+  await accounting.execute({ name: "set-vat", by: operator, vat: { due: "payment", permille: 55 } });
   for (const [total, round, left] of [
     [60_000, 0, 60_000],
     [60_000, 0, 60_000],
@@ -177,8 +177,8 @@ test("no report undoes a reversal by hand; an administrator can, by settling the
     payment: first,
     reversed: money(20_000),
   } as const;
-  await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
-  await accounting.propose({
+  await accounting.execute({ name: "record-payment-finding", by: byBox, finding });
+  await accounting.execute({
     name: "settle-payment-finding",
     by: operator,
     finding: finding.id,
@@ -191,13 +191,13 @@ test("no report undoes a reversal by hand; an administrator can, by settling the
 test("a box whose copy lags cannot call a credited payment unknown, and no finding credits it again", async (t) => {
   const { accounting, forget, balance } = await openSite(t);
   const finding = { id: "digest.unverified", kind: "unverified", contract, payment: first } as const;
-  const unknown = await accounting.propose({
+  const unknown = await accounting.execute({
     name: "record-payment-finding",
     by: byBox,
     finding: { ...finding, kind: "unknown" },
   });
   assert.partialDeepStrictEqual(unknown, { refused: "changed-meanwhile" });
-  await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
+  await accounting.execute({ name: "record-payment-finding", by: byBox, finding });
   await forget();
   const credit = {
     name: "settle-payment-finding",
@@ -207,7 +207,7 @@ test("a box whose copy lags cannot call a credited payment unknown, and no findi
     amount: money(120_000),
     reason: "seen",
   } as const;
-  assert.partialDeepStrictEqual(await accounting.propose(credit), { refused: "payment-credited" });
+  assert.partialDeepStrictEqual(await accounting.execute(credit), { refused: "payment-credited" });
   assert.equal(balance(), 120_000);
 });
 
@@ -215,11 +215,11 @@ test("a reversal that arrives after a later notification was found right is refu
   const { accounting, balance } = await openSite(t);
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
   const disputed = { ...reversal, id: reversalOf(first, money(120_000), 0), total: money(120_000) };
-  await accounting.propose({ ...reversal, total: money(0) });
-  assert.partialDeepStrictEqual(await accounting.propose({ ...disputed, after: 0 }), {
+  await accounting.execute({ ...reversal, total: money(0) });
+  assert.partialDeepStrictEqual(await accounting.execute({ ...disputed, after: 0 }), {
     refused: "changed-meanwhile",
   });
   assert.equal(balance(), 120_000);
-  await accounting.propose({ ...disputed, after: 1 });
+  await accounting.execute({ ...disputed, after: 1 });
   assert.equal(balance(), 0);
 });

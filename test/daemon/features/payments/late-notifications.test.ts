@@ -46,7 +46,7 @@ async function openShop(t: TestContext): Promise<Shop> {
     },
     notify: async (payment, type) => {
       assert.equal(await stage.boxes[0].receive(contract, received(event(payment, type))), "heard");
-      await stage.workedOff();
+      await stage.waitForNotifications();
     },
     forget: () => {
       for (const key of [...world.records.keys()])
@@ -54,13 +54,13 @@ async function openShop(t: TestContext): Promise<Shop> {
     },
     findings: () =>
       deps.accounting
-        .ask({ name: "payment-findings" })
+        .query({ name: "payment-findings" })
         .map(({ kind, amount, reversed }) => [kind, amount, reversed]),
   };
 }
 
 function settleOnly({ box: { deps, world } }: Shop, credit: { user?: typeof amelie } = {}): void {
-  const finding = deps.accounting.ask({ name: "payment-findings" })[0]?.id ?? "";
+  const finding = deps.accounting.query({ name: "payment-findings" })[0]?.id ?? "";
   world.must({ name: "settle-payment-finding", by, finding, reason: "checked", ...credit });
 }
 
@@ -101,16 +101,16 @@ test("a notification waits at a box whose old copy of the state shows its total 
   const payment = await shop.pay(2_000);
   payment.disputes = [{ cents: 2_000, status: "needs_response" }];
   await shop.notify(payment, "charge.dispute.funds_withdrawn");
-  let old = accounting.ask({ name: "payment", id: payment.order as PaymentId, user: amelie });
-  const ask: Accounting["ask"] = (query) =>
-    query.name === "payment" && old ? (old as never) : accounting.ask(query);
+  let old = accounting.query({ name: "payment", id: payment.order as PaymentId, user: amelie });
+  const query: Accounting["query"] = (query) =>
+    query.name === "payment" && old ? (old as never) : accounting.query(query);
   const answers: unknown[] = [];
-  const propose: Accounting["propose"] = async (command) => {
-    const outcome = await accounting.propose(command);
+  const execute: Accounting["execute"] = async (command) => {
+    const outcome = await accounting.execute(command);
     answers.push(outcome);
     return outcome;
   };
-  const lagging = shop.open("box-3", { accounting: { ask, propose } });
+  const lagging = shop.open("box-3", { accounting: { query: ask, execute: propose } });
   payment.disputes = [{ cents: 2_000, status: "won" }];
   await shop.notify(payment, "charge.dispute.funds_reinstated");
 
@@ -208,7 +208,7 @@ test("a refund whose provider is away is a finding until it answers, and stays o
   await refundWhileAway(900);
   shop.box.world.must({ name: "remove-payment-contract", by, contract });
   await shop.open("box-1").workOff();
-  await shop.workedOff();
+  await shop.waitForNotifications();
   assert.deepEqual([shop.findings().length, shop.balance()], [1, 150_000]);
 });
 
@@ -217,7 +217,7 @@ test("an open payment whose provider fails for a month becomes a finding, which 
   const { order } = await shop.pay(2_000);
   shop.stripe.away = true;
   shop.wait(31 * dayMs);
-  await shop.boxes[0].askDue();
+  await shop.boxes[0].pollDuePayments();
   assert.deepEqual(
     [shop.findings()[0]?.[0], shop.boxes[0].records.find(order as PaymentId)?.state],
     ["unconfirmed", "expired"],
@@ -247,7 +247,7 @@ test("after a restore, payments and a refund that the backup lacks are booked ag
     const restarted = shop.open("box-1");
     await restarted.workOff();
     await restarted.workOff();
-    await shop.workedOff();
+    await shop.waitForNotifications();
     assert.deepEqual([shop.balance(), shop.findings()], [250_000, []], incarnation);
   }
 });
@@ -257,11 +257,11 @@ function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePaymen
   const { accounting } = shop.box.deps;
   const answers: Readonly<Record<string, unknown>> = {
     box: { role: "observer" },
-    "payment-contract": accounting.ask({ name: "payment-contract", contract }),
+    "payment-contract": accounting.query({ name: "payment-contract", contract }),
   };
   const ask = ((query: { name: string }) =>
-    answers[query.name] ?? accounting.ask(query as never)) as Accounting["ask"];
-  const parts = { accounting: { ask, propose: () => assert.fail("only voters decide") }, skewMs };
+    answers[query.name] ?? accounting.query(query as never)) as Accounting["query"];
+  const parts = { accounting: { ask, execute: () => assert.fail("only voters decide") }, skewMs };
   return {
     observer: shop.open("observer", parts),
     link: async () => {

@@ -30,7 +30,7 @@ test("a notification five times, two of them at once at two boxes, and one forge
     "heard",
   ]);
   for (const again of [one, two, one]) assert.equal(await again.receive(contract, event), "heard");
-  await it.workedOff();
+  await it.waitForNotifications();
   assert.equal(it.balance(), 100_000);
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
 });
@@ -42,12 +42,12 @@ test("a signed notification with another amount gives nothing, and is listed; th
   const payment = onlyPayment(stripe);
   const hear = async (sent: SentNotification): Promise<void> => {
     assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
-    await it.workedOff();
+    await it.waitForNotifications();
   };
   await hear(stripe.event({ ...payment, end: "canceled" }, { type: "checkout.session.expired" }));
   payment.end = "paid";
   await hear(stripe.event(payment, { cents: 10_000 }));
-  const [listed] = it.box.deps.accounting.ask({ name: "payments" });
+  const [listed] = it.box.deps.accounting.query({ name: "payments" });
   assert.deepEqual(
     [listed?.state, listed?.doubt, listed?.reported, it.balance()],
     ["doubt", "amount", 1_000_000, 0],
@@ -77,22 +77,22 @@ test("a provider that says nothing is asked: every three seconds for who came ba
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
   const asked = (): number => stripe.requests.filter(({ path }) => path.endsWith(payment.reference)).length;
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   assert.equal(asked(), 0, "nobody has had the time to pay");
   it.wait(4_000);
   await it.boxes[0].act("await", { user: amelie });
   payment.end = "paid";
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   assert.deepEqual([asked(), it.balance()], [1, 100_000]);
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   assert.equal(asked(), 1, "a credited payment is not asked for");
   stripe.payments.length = 0;
   await it.begin(700);
   it.wait(5 * minuteMs);
-  await it.boxes[1].askDue();
+  await it.boxes[1].pollDuePayments();
   it.wait(3 * 60 * minuteMs);
-  await it.boxes[0].askDue();
-  const [last] = it.box.deps.accounting.ask({ name: "payments" });
+  await it.boxes[0].pollDuePayments();
+  const [last] = it.box.deps.accounting.query({ name: "payments" });
   assert.equal(last?.state, "expired");
 });
 
@@ -103,7 +103,7 @@ test("money that Stripe gives back later is taken from the credit", async (t) =>
   const payment = onlyPayment(stripe);
   payment.end = "paid";
   it.wait(31_000);
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   payment.refunded = 400;
   it.wait(26 * 60 * minuteMs);
   await it.boxes[0].review();
@@ -152,7 +152,7 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
   await it.begin(1_000);
   const payment = onlyPayment(payzen);
   it.wait(31_000);
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   assert.equal(it.balance(), 0, "no transaction yet");
   payment.end = "paid";
   assert.equal(
@@ -163,13 +163,13 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
     "forged",
   );
   assert.equal(await it.boxes[0].receive(contract, received(payzen.notification(payment))), "heard");
-  await it.workedOff();
+  await it.waitForNotifications();
   assert.equal(it.balance(), 100_000);
   payzen.payments.length = 0;
   await it.begin(500);
   onlyPayment(payzen).end = "paid";
   it.wait(31_000);
-  await it.boxes[0].askDue();
+  await it.boxes[0].pollDuePayments();
   assert.equal(it.balance(), 150_000, "without any notification");
 });
 
@@ -185,7 +185,7 @@ test("PayZen: a notification in vads fields is only believed once asked for, and
   const payment = onlyPayment(payzen);
   const balanceAfter = async (sent: SentNotification): Promise<number> => {
     assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
-    await it.workedOff();
+    await it.waitForNotifications();
     return it.balance();
   };
   const paid = payzen.formNotification({ ...payment, end: "paid" });
@@ -210,7 +210,7 @@ test("Stripe: a dispute takes the credit, and gives it back when it is won", asy
   ] as const) {
     payment.disputes = [{ cents: 1_000, status }];
     await it.boxes[0].receive(contract, received(stripe.event(payment, { type: "charge.dispute.updated" })));
-    await it.workedOff();
+    await it.waitForNotifications();
     assert.equal(it.balance(), balance, status);
   }
 });
@@ -229,7 +229,7 @@ test("PayFiP: anybody may name a payment, and only the service says that it is p
   assert.equal(payment.notification, `https://print.school.example/payments/${contract}/notification`);
   const named = async (): Promise<void> => {
     assert.equal(await it.boxes[1].receive(contract, received(payfip.notification(payment))), "heard");
-    await it.workedOff();
+    await it.waitForNotifications();
   };
   await named();
   assert.equal(it.balance(), 0, "not paid yet");
@@ -254,8 +254,8 @@ test("a payment of somebody whose provider is away stays open, and is credited w
   onlyPayment(payfip).end = "paid";
   payfip.away = true;
   it.wait(31_000);
-  await it.boxes[0].askDue();
-  const [open] = it.box.deps.accounting.ask({ name: "payments" });
+  await it.boxes[0].pollDuePayments();
+  const [open] = it.box.deps.accounting.query({ name: "payments" });
   assert.equal(open?.state, "open");
   payfip.away = false;
   assert.deepEqual(await it.boxes[0].act("ask", { payment: open?.id as PaymentId, user: amelie }), {

@@ -59,7 +59,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
         ]
       : [];
   const report = ({ order, reference }: ProviderPayment) =>
-    provider.ask(tools, account, { id: order as PaymentId, reference });
+    provider.fetchStatus(tools, account, { id: order as PaymentId, reference });
   const hear = ({ query = "", body = "", headers }: SentNotification) =>
     provider.hear(tools, account, { query, body, signature: headers["stripe-signature"] ?? "" });
   return {
@@ -73,7 +73,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
         purpose: "Crédit d'impression",
         language: "fr",
       } as const;
-      await provider.begin(tools, account, {
+      await provider.createCheckout(tools, account, {
         ...order,
         back: origin,
         notification: origin,
@@ -208,7 +208,7 @@ test("each provider gets amounts in the unit of its own table, and they come bac
       assert.deepEqual([payment.cents, report.amount, report.currency], [written, 5_000_000, currency]);
     }
   assert.deepEqual(
-    ["EUR", "GBP", "HUF", "SEK", "XPF"].map(stripe.least),
+    ["EUR", "GBP", "HUF", "SEK", "XPF"].map(stripe.minAmount),
     [5_000, 3_000, 1_750_000, 30_000, 10_000],
   );
   assert.deepEqual(

@@ -68,13 +68,13 @@ test("an observer has no secrets: a voter begins the payment and credits what th
     config: { currency: "EUR" },
     http: testHttpClient(),
     accounting: {
-      propose: () => assert.fail("only the voter decides"),
-      ask: ((query: { name: string }) =>
+      execute: () => assert.fail("only the voter decides"),
+      query: ((query: { name: string }) =>
         query.name === "box"
           ? { role: "observer" }
           : query.name === "payment-secrets"
             ? assert.fail("an observer has no secrets")
-            : accounting.ask(query as never)) as typeof accounting.ask,
+            : accounting.query(query as never)) as typeof accounting.query,
     },
     secrets,
     books: fakePaymentBooks(voter.world),
@@ -100,7 +100,7 @@ test("an observer has no secrets: a voter begins the payment and credits what th
   const { query = "", headers, body = "" } = stripe.event(payment);
   const notification = { query, body, signature: headers["stripe-signature"] ?? "" };
   assert.equal(await observer.receive(contract, notification), "heard", "kept while no voter is near");
-  const balance = (): number => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0;
+  const balance = (): number => accounting.query({ name: "user-credit", user: amelie })?.balance ?? 0;
   assert.equal(balance(), 0);
   isLinked = true;
   await until("the voter to credit what the observer kept", async () => {

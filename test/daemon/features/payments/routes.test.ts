@@ -164,7 +164,7 @@ test("a trial is seen by administrators alone, and moves no money", async () => 
 test("a person asks for some pages back, and a cashier decides; an ended print of somebody else is nobody's to ask for", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  const user = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const user = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Report", user?.id);
   const released = await ask(it.socket, "POST", `/api/v1/jobs/${job.id}/release`, {
     body: { printer: "hall" },

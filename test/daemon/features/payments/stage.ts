@@ -31,13 +31,13 @@ export interface Stage {
   /** Starts a box on its data directory, also a second time. */
   open(
     name: string,
-    parts?: { readonly accounting?: Pick<Accounting, "ask" | "propose">; readonly skewMs?: number },
+    parts?: { readonly accounting?: Pick<Accounting, "query" | "execute">; readonly skewMs?: number },
   ): OnlinePayments;
   now(): number;
   balance(): number;
   begin(cents: number): Promise<string>;
   /** Waits until no notification is left at any box. */
-  workedOff(): Promise<void>;
+  waitForNotifications(): Promise<void>;
   /** Moves the clock of all boxes. */
   wait(ms: number): void;
 }
@@ -86,7 +86,7 @@ export async function stage(
     folder,
     open,
     now: () => now,
-    balance: () => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0,
+    balance: () => accounting.query({ name: "user-credit", user: amelie })?.balance ?? 0,
     begin: async (cents) => {
       const start = {
         user: amelie,
@@ -99,7 +99,7 @@ export async function stage(
       assert.ok(!isRefusal(begun), JSON.stringify(begun));
       return begun.page;
     },
-    workedOff: () =>
+    waitForNotifications: () =>
       until("all notifications to be worked off", async () => {
         const names = ["box-1", "box-2"].map((name) =>
           readdir(join(folder, name, "payments")).catch(() => []),

@@ -44,7 +44,7 @@ export class AccountingDouble {
     this.users[this.users.indexOf(user)] = { ...user, closed: true };
   }
 
-  get accounting(): Pick<Accounting, "propose" | "ask"> {
+  get accounting(): Pick<Accounting, "execute" | "query"> {
     const propose = async (command: {
       name: string;
       subjects?: readonly { subject: string; limit: { most: number; withinMs: number } }[];
@@ -91,6 +91,6 @@ export class AccountingDouble {
           throw new Error(`not played here: ${query.name}`);
       }
     };
-    return { propose, ask } as unknown as Pick<Accounting, "propose" | "ask">;
+    return { propose, ask } as unknown as Pick<Accounting, "execute" | "query">;
   }
 }

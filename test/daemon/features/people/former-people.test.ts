@@ -10,8 +10,8 @@ test("somebody who was removed has a statement, their data and an erasure by the
   await using it = await furnished();
   const { world, deps } = it.box;
   const by = { kind: "operator", name: "test" } as const;
-  const user = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
-  const { balance = 0 } = deps.accounting.ask({ name: "user-credit", user }) ?? {};
+  const user = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { balance = 0 } = deps.accounting.query({ name: "user-credit", user }) ?? {};
   world.must({ name: "adjust", by, id: "in" as CommandId, user, amount: money(500), reason: "cash" });
   world.must({
     name: "adjust",

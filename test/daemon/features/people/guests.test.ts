@@ -60,7 +60,7 @@ test("a lent card belongs to its holder until its end, and may then be given to 
       body: { number: "C0FFEE", ...defined({ endsAt }) },
     });
   const indexes = [it.box.deps.secrets.cardIndex("C0FFEE")];
-  const holder = () => it.box.deps.accounting.ask({ name: "user-by-card", indexes })?.login;
+  const holder = () => it.box.deps.accounting.query({ name: "user-by-card", indexes })?.login;
   const endsAt = clock.now() + hour;
   assert.equal((await give("ann", endsAt)).status, 200);
   assert.equal((await give("bob")).json.code, "card-taken");

@@ -6,7 +6,7 @@ import type { User } from "../../../../daemon/domain/user.ts";
 import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
 
 const userOf = ({ box }: ServedBox, login: string): User =>
-  box.deps.accounting.ask({ name: "user-by-login", login }) as User;
+  box.deps.accounting.query({ name: "user-by-login", login }) as User;
 
 test("a code is drawn by the box, long enough, told once, and the one before ends", async () => {
   await using it = await furnished();
@@ -14,7 +14,7 @@ test("a code is drawn by the box, long enough, told once, and the one before end
   const first = (await ask(ann, "POST", "/api/v1/me/code", { body: {} })).json.code;
   assert.match(first, /^\d{5}$/);
   const holder = (code: string) =>
-    it.box.deps.accounting.ask({ name: "user-by-code", indexes: [it.box.deps.secrets.codeIndex(code)] })
+    it.box.deps.accounting.query({ name: "user-by-code", indexes: [it.box.deps.secrets.codeIndex(code)] })
       ?.login;
   assert.equal(holder(first), "ann");
   const second = (await ask(ann, "POST", "/api/v1/me/code", { body: {} })).json.code;
@@ -58,7 +58,7 @@ test("a card is mine by its number, known by how it ends, and opens nothing once
     "somebody else's",
   );
   assert.equal((await ask(ann, "DELETE", `/api/v1/me/cards/${card.id}`)).status, 200);
-  assert.equal(it.box.deps.accounting.ask({ name: "user-by-card", indexes: [card.id] }), undefined);
+  assert.equal(it.box.deps.accounting.query({ name: "user-by-card", indexes: [card.id] }), undefined);
 });
 
 test("a card shown at the reader I asked for is mine once I say so", async () => {

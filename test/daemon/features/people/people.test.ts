@@ -16,7 +16,7 @@ import {
 } from "../../http/asking.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId =>
-  (box.deps.accounting.ask({ name: "user-by-login", login }) as User).id;
+  (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
 test("signing in sets a cookie no script reads, and answers what the page needs", async () => {
   await using it = await furnished();
@@ -217,7 +217,7 @@ test("somebody who left, or whose time is over, is signed out", async () => {
   });
   assert.equal((await ask(ann, "GET", "/api/v1/me")).status, 401);
   const ben = await browser(it, "ben");
-  const [session] = it.box.deps.accounting.ask({ name: "sessions", user: userOf(it, "ben") });
+  const [session] = it.box.deps.accounting.query({ name: "sessions", user: userOf(it, "ben") });
   it.box.world.now -= 13 * 60 * 60_000;
   it.box.world.must({ name: "see-session", by: { kind: "box", name: "test" }, hash: session?.id ?? "" });
   assert.equal((await ask(ben, "GET", "/api/v1/me")).status, 401);

@@ -21,7 +21,7 @@ async function visitAt({ api }: ServedBox): Promise<Endpoint> {
 }
 
 const userOf = ({ box }: ServedBox, code: string) =>
-  box.deps.accounting.ask({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ??
+  box.deps.accounting.query({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ??
   assert.fail("nobody has the code");
 
 test("a visit opens its own documents alone, for less than an hour; its money stays and is listed", async () => {
@@ -125,7 +125,7 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
   const redeem = { body: { code: first.json.code }, headers: { "idempotency-key": "redeemed-at-desk" } };
   assert.equal((await ask(it.socket, "POST", "/api/v1/users/ann/vouchers", redeem)).json.balance, 1_000);
   const batch = { id: "b", title: "B" };
-  const refused = it.box.world.propose({
+  const refused = it.box.world.execute({
     name: "give-voucher",
     by,
     id: "x-1" as CommandId,
@@ -145,7 +145,7 @@ test("at the desk six digits are enough to pay for a visit, and tell nothing of 
     (await ask(it.socket, "GET", `/api/v1/tills/desk/people?search=${search}`)).json.people;
   const [visit, ...others] = await people(code);
   assert.deepEqual([visit.spendable, others.length], [0, 0]);
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   it.box.world.must({
     name: "set-code",
     by: { kind: "operator", name: "cli" },

@@ -35,7 +35,7 @@ test("an offered document keeps its copies and sides", async () => {
   const { it, key } = await office();
   await using _it = it;
   const { job } = (await offerOf(key)).json;
-  const { ticket } = it.box.deps.accounting.ask({ name: "job", id: job }) ?? {};
+  const { ticket } = it.box.deps.accounting.query({ name: "job", id: job }) ?? {};
   assert.deepEqual([ticket?.copies, ticket?.sides], [30, "two-sided-long-edge"]);
   assert.equal((await ask(key, "GET", `/api/v1/print-offers/${job}`)).json.state, "waiting");
   assert.equal((await ask(key, "DELETE", `/api/v1/print-offers/${job}`)).json.state, "declined");
@@ -44,10 +44,10 @@ test("an offered document keeps its copies and sides", async () => {
 test("the key of a computer deletes no job that somebody sent", async () => {
   const { it, key } = await office();
   await using _it = it;
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id } = it.box.hold("Letter", ann);
   assert.equal((await ask(key, "DELETE", `/api/v1/print-offers/${id}`)).status, 404);
-  assert.ok(it.box.deps.accounting.ask({ name: "job", id: id as JobId }));
+  assert.ok(it.box.deps.accounting.query({ name: "job", id: id as JobId }));
 });
 
 test("a job whose options cannot be passed on is offered nowhere", async () => {
@@ -55,7 +55,7 @@ test("a job whose options cannot be passed on is offered nowhere", async () => {
   await using _it = it;
   for (const options of ["page-set=odd", "number-up=3"])
     assert.deepEqual((await offerOf(key, options)).json, {}, options);
-  assert.deepEqual(it.box.deps.accounting.ask({ name: "jobs", held: true }), []);
+  assert.deepEqual(it.box.deps.accounting.query({ name: "jobs", held: true }), []);
 });
 
 test("the key of a computer sees no printers, queues or people, and removes nothing", async () => {

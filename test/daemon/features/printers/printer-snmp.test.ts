@@ -77,7 +77,7 @@ test("a printer that was removed by mistake comes back with its user and its cal
     printer: "annex" as never,
     evidence,
   } as never);
-  const known = () => it.box.deps.accounting.ask({ name: "printer", printer: "annex" as never });
+  const known = () => it.box.deps.accounting.query({ name: "printer", printer: "annex" as never });
   const before = known();
   const { json } = await ask(it.socket, "DELETE", annex);
   assert.doesNotMatch(JSON.stringify(json), /quoin/);

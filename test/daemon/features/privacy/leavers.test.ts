@@ -46,7 +46,7 @@ async function opened(name: string) {
   const place = await openPlace(join(root, name), () => passed);
   const { accounting, books, store } = place;
   const must = async <N extends CommandName>(command: Command<N>): Promise<Answer<N>> => {
-    const outcome = await accounting.propose(command);
+    const outcome = await accounting.execute(command);
     assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
     return outcome as Answer<N>;
   };

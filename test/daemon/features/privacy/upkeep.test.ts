@@ -61,7 +61,7 @@ async function withZoe(name: string): Promise<
   mkdirSync(data);
   const place = await openPlace(data);
   const must = async (command: Command): Promise<void> => {
-    const outcome = await place.accounting.propose(command);
+    const outcome = await place.accounting.execute(command);
     assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
   };
   await must({
@@ -130,7 +130,7 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   const place = await withZoe("erased");
   const { accounting, books, data } = place;
   await place.keep();
-  const user = accounting.ask({ name: "user", id: zoe });
+  const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
   const end = books.hashOf(books.rows);
   assert.ok(holding(data, "zoe.quartz").length >= 3, "store, ledger and log");
@@ -150,7 +150,7 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   assert.equal(books.hashOf(books.rows - 2), end, "the chain is the same");
   assert.equal(books.balances().find(({ account }) => account.includes(zoe))?.balance, 0);
   assert.deepEqual(await readErased(data), [
-    { user: zoe, at: accounting.ask({ name: "user", id: zoe })?.erasedAt },
+    { user: zoe, at: accounting.query({ name: "user", id: zoe })?.erasedAt },
   ]);
   const next = {
     name: "add-user",
@@ -160,7 +160,7 @@ test("an erased person's names leave the state, the ledger and the log; sums and
     displayName: "Another",
     limited: true,
   } as const;
-  assert.ok(!isRefusal(await accounting.propose(next)));
+  assert.ok(!isRefusal(await accounting.execute(next)));
   await place.keep();
   await place.upkeepAt(start + 4 * day);
   assert.equal(
@@ -174,21 +174,21 @@ test("an erased person's names leave the state, the ledger and the log; sums and
 test("a box whose copy of the state lags behind the closing erases nobody: it may not know of an open payment", async () => {
   const place = await withZoe("lagging");
   const { accounting } = place;
-  const user = accounting.ask({ name: "user", id: zoe });
+  const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
-  const lagging: Pick<typeof accounting, "ask" | "propose"> = {
-    ask: (query) => (query.name === "user" ? (user as never) : accounting.ask(query)),
-    propose: (command) => accounting.propose(command),
+  const lagging: Pick<typeof accounting, "query" | "execute"> = {
+    query: (query) => (query.name === "user" ? (user as never) : accounting.query(query)),
+    execute: (command) => accounting.execute(command),
   };
   const refused = await erasePerson(lagging, { user, by, formerLogins: [], salt: "box", now: 0 });
   assert.deepEqual(refused, { refused: "changed-meanwhile", with: { kind: "user", name: user.login } });
-  assert.equal(accounting.ask({ name: "user", id: zoe })?.erasedAt, undefined);
+  assert.equal(accounting.query({ name: "user", id: zoe })?.erasedAt, undefined);
   await place.close();
 });
 
 test("nobody with credit is erased", async () => {
   const place = await withZoe("credit");
-  await place.accounting.propose({
+  await place.accounting.execute({
     name: "top-up",
     by,
     id: "http.zoe.more" as CommandId,
@@ -196,17 +196,17 @@ test("nobody with credit is erased", async () => {
     amount: money(70),
     reason: "cash",
   });
-  const user = place.accounting.ask({ name: "user", id: zoe });
+  const user = place.accounting.query({ name: "user", id: zoe });
   assert.ok(user);
   const refused = await erasePerson(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
   assert.deepEqual(refused, { refused: "credit-left", with: { balance: 70 } });
-  assert.equal(place.accounting.ask({ name: "user", id: zoe })?.closed, false);
+  assert.equal(place.accounting.query({ name: "user", id: zoe })?.closed, false);
   await place.close();
 });
 
 test("after a restore, whoever was erased since the backup is erased again, with the credit that was paid out", async () => {
   const place = await withZoe("restored");
-  await place.accounting.propose({
+  await place.accounting.execute({
     name: "top-up",
     by,
     id: "http.zoe.more" as CommandId,
@@ -217,9 +217,9 @@ test("after a restore, whoever was erased since the backup is erased again, with
   writeFileSync(join(place.data, "erased.json"), JSON.stringify([{ user: zoe, at: start + day }]));
   const parts = { data: place.data, box: "box", accounting: place.accounting, log };
   await repeatErasures(parts);
-  const gone = place.accounting.ask({ name: "user", id: zoe });
+  const gone = place.accounting.query({ name: "user", id: zoe });
   assert.deepEqual(
-    [gone?.name, gone?.login, place.accounting.ask({ name: "user-credit", user: zoe })?.balance],
+    [gone?.name, gone?.login, place.accounting.query({ name: "user-credit", user: zoe })?.balance],
     ["", "", 0],
   );
   const { revision } = place.accounting;
@@ -242,7 +242,7 @@ test("names go by their age: of acts after a year, of money after ten, and a sho
   await place.upkeepAt(start + 370 * day);
   assert.deepEqual([new Set(names("audit")), new Set(names("top-up"))], [new Set([""]), new Set(["odile"])]);
   assert.deepEqual(holding(join(place.data, "log"), "zoe"), []);
-  const changed = await accounting.propose({ name: "set-retention", by, retention: { money: 300 } });
+  const changed = await accounting.execute({ name: "set-retention", by, retention: { money: 300 } });
   assert.deepEqual(changed, { ...defaultRetention, money: 300 });
   await place.upkeepAt(start + 370 * day);
   assert.deepEqual(new Set(names("top-up")), new Set([""]));
@@ -344,8 +344,8 @@ test("an erased person leaves the records of imports at once, and their marks st
     incarnation: "i-1",
     currency: "EUR",
   } as const;
-  await accounting.propose(other);
-  const user = accounting.ask({ name: "user", id: zoe });
+  await accounting.execute(other);
+  const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
   await erasePerson(accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
   await place.keep();
@@ -355,12 +355,12 @@ test("an erased person leaves the records of imports at once, and their marks st
     [left.added, left.changed.map(({ before }) => before.name), left.ended],
     [[], ["Ines"], true],
   );
-  const marks = (): number => accounting.ask({ name: "erasures" }).length;
+  const marks = (): number => accounting.query({ name: "erasures" }).length;
   await place.upkeepAt(start + 400 * day);
   assert.equal(marks(), 1, "the other box was off all the time");
-  const erasedUpTo = accounting.ask({ name: "box", id: "box" as BoxId })?.erasedUpTo;
+  const erasedUpTo = accounting.query({ name: "box", id: "box" as BoxId })?.erasedUpTo;
   assert.ok(erasedUpTo);
-  await accounting.propose({ name: "report-box", by, box: "other" as BoxId, erasedUpTo });
+  await accounting.execute({ name: "report-box", by, box: "other" as BoxId, erasedUpTo });
   await place.upkeepAt(start + 401 * day);
   assert.equal(marks(), 0);
   await place.close();

@@ -10,9 +10,9 @@ const by = { kind: "operator", name: "test" } as const;
 
 test("a document that was never fetched is told as expired, with the pages that it saved", async () => {
   await using it = await furnished();
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
-  await it.box.deps.accounting.propose({
+  await it.box.deps.accounting.execute({
     name: "cancel-job",
     by: { kind: "box", name: "test" },
     job,
@@ -27,7 +27,7 @@ test("a document that was never fetched is told as expired, with the pages that 
 test("each refusal leads to what mends it, as long as the document waits", async () => {
   await using it = await furnished();
   const { world } = it.box;
-  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
   const expected: readonly (readonly [Refusal, string | undefined])[] = [
     [refuse("quota-reached", { owner: "user", unit: "pages", pages: 0, span: "month" }), "quota"],

@@ -69,12 +69,12 @@ test("a password and the code after it are checked by the voter, and the code co
   const voters = reaching(box);
   assert.equal(await outcome(voters, { password: "wrong" }), "sign-in-failed");
   const id = await outcome(voters, { password });
-  const session = box.deps.accounting.ask({ name: "session", id });
+  const session = box.deps.accounting.query({ name: "session", id });
   assert.deepEqual([session?.user, session?.onlyAt], [amelie, undefined], "believed by all boxes");
   const { secret } = box.deps.secondFactors.draw({ login: "amelie" }, "box");
   const code = (periods: number): string =>
     codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
-  const user = box.deps.accounting.ask({ name: "user", id: amelie });
+  const user = box.deps.accounting.query({ name: "user", id: amelie });
   assert.ok(user && !isRefusal(await box.deps.secondFactors.set(user, by, { secret, code: code(0) })));
   assert.equal(await outcome(voters, { password }), "second-factor-needed");
   const next = code(1);
@@ -115,7 +115,7 @@ test("a service's answer that an observer received is checked and spent by the v
   assert.deepEqual(await checkAnswerThere(voters, answer), { refused: "sign-in-over" });
   assert.equal(await outcome(voters, { token: "another browser's", proof }), "sign-in-over");
   assert.equal(await outcome(voters, { token }), "sign-in-over", "another browser brought the answer");
-  const session = box.deps.accounting.ask({ name: "session", id: await outcome(voters, { token, proof }) });
+  const session = box.deps.accounting.query({ name: "session", id: await outcome(voters, { token, proof }) });
   assert.deepEqual([session?.user, session?.provider, session?.onlyAt], [amelie, provider, undefined]);
   assert.equal(await outcome(voters, { token, proof }), "sign-in-over", "used once");
 });

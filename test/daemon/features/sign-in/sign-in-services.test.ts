@@ -218,7 +218,7 @@ test("a login that several people have, a former one and that of a closed person
     const { json } = await enter(visitor);
     return json.login ?? json.code;
   };
-  const userOf = (login: string) => deps.accounting.ask({ name: "user-by-login", login }) as User;
+  const userOf = (login: string) => deps.accounting.query({ name: "user-by-login", login }) as User;
   assert.deepEqual(
     [await outcome("amelie"), await outcome("bruno"), await outcome("chloe")],
     ["amelie", "bruno", "chloe"],
@@ -428,7 +428,7 @@ test("people are found by the mail address that a directory gives, and never by 
     adopts: false,
   } as const;
   world.must({ name: "sync-person", by, source, run: 1, ...person, fields: { email: "zoe@school.example" } });
-  const amelie = deps.accounting.ask({ name: "user-by-login", login: "amelie" });
+  const amelie = deps.accounting.query({ name: "user-by-login", login: "amelie" });
   world.must({
     name: "change-user",
     by,

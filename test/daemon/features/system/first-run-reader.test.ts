@@ -12,7 +12,7 @@ test("a reader that a driver knows gets a terminal beside the first printer; som
   deps.terminals.unused = async () => plugged;
   const given: unknown[] = [];
   deps.settings.change = async ({ values }) => void given.push(JSON.parse(values["terminals"] ?? ""));
-  const printer = deps.accounting.ask({ name: "printers" })[0]?.name;
+  const printer = deps.accounting.query({ name: "printers" })[0]?.name;
   const use = () => ask(it.socket, "POST", "/api/v1/first-run/terminal", { body: { printer } });
   assert.deepEqual((await use()).json, { restarts: false });
   plugged.push({

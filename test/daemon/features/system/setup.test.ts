@@ -19,7 +19,7 @@ async function opened(t: TestContext) {
   const open = () =>
     openSetup({ data, box, accounting: deps.accounting, clock: systemClock, random: systemRandom });
   const claim = (login: string) =>
-    world.propose({
+    world.execute({
       name: "claim-box",
       by: { kind: "operator", name: login },
       user: `u-${login}` as UserId,

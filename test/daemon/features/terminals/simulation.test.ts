@@ -26,7 +26,7 @@ test("with them a hand is laid on a printer beside that screen, and on no other"
   const simulation: Simulation = {
     cards: [],
     printers: (names) => names.map((name) => ({ name, sides: [] })),
-    hinder: async (printer, trouble) => void hindered.push([printer, trouble]),
+    setTrouble: async (printer, trouble) => void hindered.push([printer, trouble]),
     picture: async () => undefined,
   };
   Object.assign(it.box.deps, { simulation });

@@ -14,7 +14,7 @@ test("an operator sees others' documents after a PIN or password, not by a card 
   await browser(it, "odile", ["operator"]);
   const { accounting, clock } = it.box.deps;
   const [ann, odile] = ["ann", "odile"].map(
-    (login) => accounting.ask({ name: "user-by-login", login }) as User,
+    (login) => accounting.query({ name: "user-by-login", login }) as User,
   ) as [User, User];
   it.box.hold("letter", ann.id);
   const parts = {
@@ -60,10 +60,10 @@ test("an operator sees others' documents after a PIN or password, not by a card 
 test("at a printer that needs a PIN, a card that was copied prints nothing; with the PIN it does", async () => {
   await using it = await furnished();
   const { accounting, clock } = it.box.deps;
-  const ann = accounting.ask({ name: "user-by-login", login: "ann" }) as User;
+  const ann = accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const by = { kind: "operator", name: "odile" } as const;
   const hall = "hall" as TerminalName;
-  const printer = accounting.ask({ name: "printers" })[0]?.name as PrinterName;
+  const printer = accounting.query({ name: "printers" })[0]?.name as PrinterName;
   const released: string[] = [];
   const service = createTerminalService({
     accounting,
@@ -81,11 +81,11 @@ test("at a printer that needs a PIN, a card that was copied prints nothing; with
       by,
       at: { terminal: hall, user: ann.id },
     } as unknown as Parameters<typeof service.release>[0]);
-  const { uri } = accounting.ask({ name: "printer", printer }) as Printer;
+  const { uri } = accounting.query({ name: "printer", printer }) as Printer;
   await service.signInByCard("04A1", hall);
   await print();
   assert.deepEqual(released, ["letter"], "a card is enough at first");
-  await accounting.propose({ name: "set-printer", by, printer, uri, pinNeeded: true });
+  await accounting.execute({ name: "set-printer", by, printer, uri, pinNeeded: true });
   assert.deepEqual(await print(), { refused: "pin-needed", with: { name: printer } });
   await service.checkPin(ann.id, "1234", hall);
   await print();

@@ -28,7 +28,7 @@ const offer = (
 ) =>
   offerOf({ name, printers: ["hall"], mode: "pull", leastStrength, tell: "auto" } as unknown as Queue, {
     reads,
-    ask: ((query: { name: string }) =>
+    query: ((query: { name: string }) =>
       query.name === "printer" ? ({ name: "hall", capabilities } as unknown as Printer) : undefined) as never,
   });
 

@@ -31,7 +31,7 @@ for (const mode of ["direct", "tracked"] as const) {
     await live(arrivals, 3 * minute);
     assert.equal(still(), undefined);
     assert.deepEqual(
-      [tried.length, accounting.ask({ name: "ended-job", id: job.id })?.state],
+      [tried.length, accounting.query({ name: "ended-job", id: job.id })?.state],
       [3, "completed"],
     );
     await live(arrivals, 20 * minute);
@@ -248,7 +248,7 @@ for (const [mode, marksTwice, alone] of [
     const restarted = begin();
     restarted.resume();
     await live(restarted, minute);
-    const waiting = accounting.ask({ name: "jobs" }).map(({ id, document }) => [id, document?.sentTwice]);
+    const waiting = accounting.query({ name: "jobs" }).map(({ id, document }) => [id, document?.sentTwice]);
     assert.deepEqual([tried.length, waiting], [alone, alone === 2 ? [] : [["j2", true]]]);
   });
 
@@ -301,7 +301,7 @@ test("whoever sent a job for the night hears once why it did not go out", async 
     holdUntil: "night",
   });
   await live(arrivals, minute);
-  const told = () => accounting.ask({ name: "messages", user: ann }).map((one) => [one.problem, one.job]);
+  const told = () => accounting.query({ name: "messages", user: ann }).map((one) => [one.problem, one.job]);
   assert.deepEqual(told(), []);
   clock.advance(60 * minute);
   await live(arrivals, 30 * minute);

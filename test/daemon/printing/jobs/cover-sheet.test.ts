@@ -67,7 +67,7 @@ function stage() {
   const send = async (more: Partial<Job>): Promise<Job> => {
     const before = hold("Exposé", "u-1" as UserId);
     const job = { ...before, id: `${before.id.slice(0, -1)}x` as Job["id"], ...more };
-    await accounting.propose({ name: "accept-job", by, job });
+    await accounting.execute({ name: "accept-job", by, job });
     return job;
   };
   /** Answers what happened, in order. */

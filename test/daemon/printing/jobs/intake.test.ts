@@ -27,12 +27,12 @@ test("a document taken whole is a held job, told once, and fresh until its recor
   assert.equal(sha256(await readAll(spool.read(job.id))), sha256(document));
   assert.equal(intake.fresh(job.id), job);
   assert.equal(intake.fresh(job.number), job);
-  const settling = intake.whenSettled(job.id);
-  intake.settled(job.id);
+  const settling = intake.whenRecorded(job.id);
+  intake.markRecorded(job.id);
   assert.equal(await settling, true);
   assert.equal(intake.fresh(job.id), undefined);
   assert.equal(intake.fresh(job.number), undefined);
-  assert.equal(await intake.whenSettled(job.id), true);
+  assert.equal(await intake.whenRecorded(job.id), true);
 });
 
 test("a closed queue takes nothing", async (t) => {
@@ -51,7 +51,7 @@ test("waiting for a commit that does not come ends", async (t) => {
   const { intake, clock } = await stage(t);
   const job = taken(await intake.submit(asked(), pdf, streamed(aDocument(10))));
   const before = clock.waiting;
-  const settling = intake.whenSettled(job.id);
+  const settling = intake.whenRecorded(job.id);
   clock.advance(5 * seconds);
   assert.equal(await settling, false);
   assert.equal(clock.waiting, before);

@@ -39,7 +39,7 @@ async function lockedJob(t: TestContext) {
   const { deps, world } = fakeBox(clock);
   const { accounting } = deps;
   const accept = (job: Job) =>
-    accounting.propose({ name: "accept-job", by: ann, job }).then(() => intake.settled(job.id));
+    accounting.execute({ name: "accept-job", by: ann, job }).then(() => intake.markRecorded(job.id));
   world.must({ name: "set-printer", by: ann, printer: "hall" as never, uri: "ipp://192.0.2.9" });
   world.must({
     name: "set-queue",
@@ -142,7 +142,7 @@ test("a job sent with a PIN is opened by it for a visit, and by nothing after fi
   const pin = `slowly ${createHash("sha256").update("2468").digest("hex")}`;
   const job = (await parts.intake.submit(asked({ pin }), pdf, streamed(Buffer.from("%PDF")))) as Job;
   assert.deepEqual(job.reasons, ["job-release-wait", "job-password-wait"]);
-  await parts.accounting.propose({ name: "accept-job", by: ann, job });
+  await parts.accounting.execute({ name: "accept-job", by: ann, job });
   const locks = new Locks(parts);
   assert.equal(locks.of(job), "pin");
   assert.deepEqual(await locks.unlock(job.id, "1357", ann, always), refuse("pin-wrong"));
@@ -174,7 +174,7 @@ test("what is deleted, or given to somebody else, while its password is tried do
     });
     const slow: typeof inspection = {
       unlock: async (...asked) => {
-        const { propose } = parts.accounting;
+        const { execute: propose } = parts.accounting;
         if (meanwhile === "deleted")
           await propose({ name: "cancel-job", by: ann, job: job.id, reason: "deleted by its owner" });
         else
@@ -204,7 +204,7 @@ test("guesses at one PIN are counted over all jobs of its owner", async (t) => {
   for (let number = 0; number < 6; number++) {
     const job = (await parts.intake.submit(asked({ pin }), pdf, streamed(Buffer.from("%PDF")))) as Job;
     sent.push({ ...job, sender: { ...job.sender, user: "u-ann" as UserId } });
-    await parts.accounting.propose({ name: "accept-job", by: ann, job: sent.at(-1) as Job });
+    await parts.accounting.execute({ name: "accept-job", by: ann, job: sent.at(-1) as Job });
   }
   const locks = new Locks(parts);
   const answers = [];

@@ -51,7 +51,7 @@ async function poolStage(
     spool: { read: () => assert.fail("the inspector is played"), keepPicture: async () => undefined },
     inspect: async (_format, _open, bytes) => slow.get(bytes) ?? onePage,
     releases,
-    pools: new Pools({ accounting, releases, monitor: { condition, again: async () => undefined } }),
+    pools: new Pools({ accounting, releases, monitor: { condition, pollNow: async () => undefined } }),
     answers: () => true,
     recorded: () => undefined,
     clock,
@@ -68,7 +68,7 @@ async function poolStage(
     });
   const messages = () =>
     accounting
-      .ask({ name: "messages", user: ann })
+      .query({ name: "messages", user: ann })
       .map(({ event, printer, problem }) => [event, printer ?? problem]);
   return {
     accounting,
@@ -132,7 +132,7 @@ test("a job of which a byte has left is not tried at another printer", async () 
   send(1);
   await wait(60 * second);
   assert.deepEqual(
-    [sent, accounting.ask({ name: "job", id: "j1" as JobId })?.state],
+    [sent, accounting.query({ name: "job", id: "j1" as JobId })?.state],
     [["j1 hall"], "pending-held"],
   );
 });
@@ -164,7 +164,7 @@ test("a small second document waits for the inspection of the first, and follows
   send(2, further);
   await wait();
   assert.equal(
-    accounting.ask({ name: "job", id: "j2" as JobId })?.document?.facts,
+    accounting.query({ name: "job", id: "j2" as JobId })?.document?.facts,
     undefined,
     "no card could print it either",
   );

@@ -30,9 +30,9 @@ const first: Job = {
 /** Says whether the second is taken for the first, sent once more. */
 function isTaken(change: Partial<Job>, before: Partial<Job> = {}): boolean {
   const lately = new SentLately();
-  assert.equal(isSentTwice(lately.marked({ ...first, ...before })), false, "the first is never marked");
+  assert.equal(isSentTwice(lately.markDuplicate({ ...first, ...before })), false, "the first is never marked");
   return isSentTwice(
-    lately.marked({ ...first, id: "j2" as JobId, number: 2, createdAt: first.createdAt + 5_000, ...change }),
+    lately.markDuplicate({ ...first, id: "j2" as JobId, number: 2, createdAt: first.createdAt + 5_000, ...change }),
   );
 }
 
@@ -67,15 +67,15 @@ test("one job that is told of again is one job; a third is taken for the second"
     createdAt: first.createdAt + ms,
   });
   const told = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map((job) =>
-    isSentTwice(lately.marked(job)),
+    isSentTwice(lately.markDuplicate(job)),
   );
   assert.deepEqual(told, [false, false, true, true, false]);
 });
 
 test("what is remembered has an end: the oldest go first", () => {
   const lately = new SentLately();
-  lately.marked(first);
-  for (let n = 0; n < 2_000; n++) lately.marked({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
-  assert.equal(isSentTwice(lately.marked({ ...first, id: "j2" as JobId })), false);
-  assert.equal(isSentTwice(lately.marked({ ...first, id: "o" as JobId, title: "other 1999" })), true);
+  lately.markDuplicate(first);
+  for (let n = 0; n < 2_000; n++) lately.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
+  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "j2" as JobId })), false);
+  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })), true);
 });

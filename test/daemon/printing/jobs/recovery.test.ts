@@ -46,7 +46,7 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
     ticket: plainTicket,
     settler: box,
   } as const;
-  const reservation = await accounting.propose<"reserve">(reserve);
+  const reservation = await accounting.execute<"reserve">(reserve);
   assert.ok(!isRefusal(reservation));
 
   const directory = await temporary(t);
@@ -59,7 +59,7 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
   const recovery = new Recovery({ accounting, spool, releases, recall: never, clock, log: quiet, box });
   await recovery.pass();
 
-  assert.deepEqual(accounting.ask({ name: "reservations" }), []);
-  assert.deepEqual(accounting.ask({ name: "user-credit", user: ann })?.spendable, 50_000);
-  assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.review, "printer-lost");
+  assert.deepEqual(accounting.query({ name: "reservations" }), []);
+  assert.deepEqual(accounting.query({ name: "user-credit", user: ann })?.spendable, 50_000);
+  assert.equal(accounting.query({ name: "ended-job", id: job.id })?.review, "printer-lost");
 });

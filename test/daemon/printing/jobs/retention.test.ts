@@ -129,15 +129,15 @@ test("a printed document stays as long as it may, one that was canceled does not
   });
   await retention.ended(printed.id, true);
   await retention.ended(canceled.id, false);
-  await retention.look();
-  await retention.look();
+  await retention.sweep();
+  await retention.sweep();
   assert.deepEqual(
     [await spool.ids(), retention.keeps(printed.id), retention.keeps(canceled.id)],
     [[printed.id], true, false],
   );
   clock.advance(hour);
-  await retention.look();
-  await retention.look();
+  await retention.sweep();
+  await retention.sweep();
   assert.deepEqual([await spool.ids(), retention.keeps(printed.id)], [[], false]);
 });
 
@@ -158,7 +158,7 @@ test("a document that arrives for longer than two looks is left alone", async (t
     cancel: async () => undefined,
     warn: async () => undefined,
   });
-  for (let looks = 0; looks < 3; looks++) await retention.look();
+  for (let looks = 0; looks < 3; looks++) await retention.sweep();
   line.go(aDocument(1000));
   const job = taken(await answer);
   assert.deepEqual([accepted.length, await spool.ids()], [1, [job.id]]);
@@ -192,19 +192,19 @@ test("a clock set by months, ahead or back, makes no job old; the time that pass
       cancel: async (id) => void canceled.push(id),
       warn: async () => undefined,
     });
-    await retention.look();
+    await retention.sweep();
     ahead = later;
     clock.advance(hour);
     jobs.push(after);
-    await retention.look();
+    await retention.sweep();
     clock.advance(23 * hour);
-    await retention.look();
+    await retention.sweep();
     assert.deepEqual(canceled, [], `${atFirst} ${later}`);
     clock.advance(1);
-    await retention.look();
+    await retention.sweep();
     assert.deepEqual(canceled, [before.id]);
     clock.advance(hour);
-    await retention.look();
+    await retention.sweep();
     assert.deepEqual(canceled.slice(1), [before.id, after.id]);
   }
 });
@@ -264,14 +264,14 @@ test("the owner of a document that waits a day is warned after twenty hours, onc
     cancel: async () => void told.push(["canceled", 0]),
     warn: async (_job, leftMs) => void told.push(["warned", leftMs / hour]),
   });
-  await retention.look();
+  await retention.sweep();
   for (let hours = 1; hours <= 24; hours++) {
     clock.advance(hour);
-    await retention.look();
+    await retention.sweep();
     if (hours === 19) assert.deepEqual(told, []);
   }
   assert.deepEqual(told, [["warned", 4]]);
   clock.advance(1);
-  await retention.look();
+  await retention.sweep();
   assert.deepEqual(told.slice(1), [["canceled", 0]]);
 });

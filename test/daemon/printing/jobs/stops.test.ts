@@ -47,7 +47,7 @@ async function printing({ out = 0 } = {}) {
     reason: "cash",
   });
   const job = fake.hold("letter", ann);
-  const reserved = await accounting.propose({
+  const reserved = await accounting.execute({
     name: "reserve",
     by,
     job: job.id,
@@ -58,7 +58,7 @@ async function printing({ out = 0 } = {}) {
   assert.ok(!isRefusal(reserved));
   const settle = async (): Promise<SettlementAnswer> => {
     const evidence = { source: "paper-log", final: "canceled", impressions: out, sent: true } as const;
-    const settled = await accounting.propose({ name: "settle", by, reservation: reserved.id, evidence });
+    const settled = await accounting.execute({ name: "settle", by, reservation: reserved.id, evidence });
     assert.ok(!isRefusal(settled));
     return settled;
   };
@@ -70,7 +70,7 @@ async function printing({ out = 0 } = {}) {
     releases: { running: () => undefined },
     recovery: { stop: settle },
   };
-  const spendable = () => accounting.ask({ name: "user-credit", user: ann })?.spendable;
+  const spendable = () => accounting.query({ name: "user-credit", user: ann })?.spendable;
   return { parts, job, accounting, clock, spendable };
 }
 
@@ -93,7 +93,7 @@ test("where nothing had come out, a stopped job waits again, and a deleted one i
     stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"),
     /still waiting/,
   );
-  assert.equal(stopped.accounting.ask({ name: "job", id: stopped.job.id })?.state, "pending-held");
+  assert.equal(stopped.accounting.query({ name: "job", id: stopped.job.id })?.state, "pending-held");
   assert.deepEqual(
     await new Stops(stopped.parts).stop({ job: stopped.job.id, by }),
     refuse("job-not-printing"),
@@ -101,7 +101,7 @@ test("where nothing had come out, a stopped job waits again, and a deleted one i
   const deleted = await printing();
   const answer = await new Stops(deleted.parts).stop({ job: deleted.job.id, by, delete: "a mistake" });
   assert.ok(!isRefusal(answer) && answer.deleted);
-  assert.equal(deleted.accounting.ask({ name: "job", id: deleted.job.id }), undefined);
+  assert.equal(deleted.accounting.query({ name: "job", id: deleted.job.id }), undefined);
   assert.deepEqual([stopped.spendable(), deleted.spendable()], [50_000, 50_000]);
 });
 
@@ -118,7 +118,7 @@ test("a printer that takes its time is told of as that: no amount is said before
     "hall was told to stop. Only the pages that come out are charged.",
   );
   resolve();
-  while (accounting.ask({ name: "job", id: job.id })) await new Promise((turn) => setImmediate(turn));
+  while (accounting.query({ name: "job", id: job.id })) await new Promise((turn) => setImmediate(turn));
 });
 
 test("a job that another box prints is stopped there; where that box is silent, its printer is named", async (t) => {

@@ -19,7 +19,7 @@ test("port 9100 is told of a printer at ipp:, not of one that is spoken to by it
   ]);
   assert.deepEqual(await otherWaysIn({ uri: `socket://${host}` }, guard, systemClock), []);
   assert.deepEqual(await otherWaysIn({ uri: "folder:/var/spool/paper" }, guard, systemClock), []);
-  guard.listens([9100]);
+  guard.addOwnPorts([9100]);
   assert.deepEqual(
     await otherWaysIn({ uri: `ipp://${host}/ipp/print` }, guard, systemClock),
     [],

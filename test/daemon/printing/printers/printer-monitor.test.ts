@@ -166,15 +166,15 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
   const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, {
     clock: new ManualClock(),
   });
-  await monitor.round();
+  await monitor.pollAll();
   assert.equal(monitor.condition(hall).state, "unknown");
 });
 
 test("a job that ends after the box has stopped reads nothing from its store", async (t) => {
   const { monitor, accounting } = await stage(t, await printerAt(t, {}));
   monitor.close();
-  const ask = t.mock.method(accounting, "ask");
-  await monitor.again(hall);
+  const ask = t.mock.method(accounting, "query");
+  await monitor.pollNow(hall);
   assert.equal(ask.mock.callCount(), 0);
 });
 
@@ -196,7 +196,7 @@ test("a printer on record from before is asked about each format in the first ro
     askedAt: 1,
   };
   world.must({ name: "report-printer", by: { kind: "box", name: box }, printer: hall, capabilities: former });
-  await monitor.round();
+  await monitor.pollAll();
   const { capabilities } = world.get(keys.printer(hall)) as Printer;
   assert.deepEqual(capabilities?.byFormat, { "image/jpeg": { copies: 1, duplex: false } });
   assert.deepEqual([capabilities.urfDpi, capabilities.urfTypes], [[600], ["sgray_8", "sgray_16", "srgb_8"]]);
@@ -241,14 +241,14 @@ test("a printer with another certificate is told as that, and trusted again once
   await first.close();
   const second = await startFakePrinter({ port: first.port, tls: await selfSigned() });
   t.after(() => second.close());
-  await monitor.round();
+  await monitor.pollAll();
   assert.deepEqual(
     [monitor.condition(hall).state, monitor.condition(hall).reasons],
     ["unreachable", ["certificate-changed"]],
   );
   await assert.rejects(monitor.probe(hall), /another certificate/);
   assert.ok(!isRefusal(await monitor.probeAnew(hall)));
-  await monitor.round();
+  await monitor.pollAll();
   assert.equal(monitor.conditions()[0]?.state, "idle");
 });
 
@@ -275,9 +275,9 @@ test("what a printer says of its toner is known after a look, and stays so while
   let changes = 0;
   monitor.follow(() => changes++);
   const black = [{ name: "Black", level: 4, low: true, colors: [] }];
-  await monitor.again(hall);
+  await monitor.pollNow(hall);
   assert.deepEqual([monitor.condition(hall).supplies, changes], [black, 1]);
-  await monitor.again(hall);
+  await monitor.pollNow(hall);
   assert.equal(changes, 1, "the same again is no news");
   monitor.heard(hall, { state: "printing" });
   assert.deepEqual([monitor.condition(hall).state, monitor.condition(hall).supplies], ["processing", black]);
@@ -290,11 +290,11 @@ test("other paper that somebody loads is known from the round after next", async
   t.after(() => printer.close());
   const { monitor, world } = await stage(t, printer.uri);
   const ready = () => (world.get(keys.printer(hall)) as Printer).capabilities?.mediaReady;
-  await monitor.round();
+  await monitor.pollAll();
   assert.deepEqual(ready(), [a4]);
   printer.say([keyword("media-ready", letter)], 1_000);
-  await monitor.round();
-  await monitor.round();
+  await monitor.pollAll();
+  await monitor.pollAll();
   assert.deepEqual(ready(), [letter]);
 });
 
@@ -304,7 +304,7 @@ test("toner at 9 % that only the printer's SNMP agent knows of is told as low", 
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9, color: "black" }] });
   t.after(() => agent.close());
   const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port);
-  await monitor.round();
+  await monitor.pollAll();
   assert.deepEqual(monitor.condition(hall), {
     name: hall,
     state: "idle",
@@ -335,7 +335,7 @@ test("a printer is read as its own user, else as everybody's; and who is refused
       uri,
       ...(reader ? { snmp: reader } : {}),
     });
-    await monitor.round();
+    await monitor.pollAll();
     const { supplies = [], snmp: refusal } = monitor.condition(hall);
     return refusal ?? supplies[0]?.level;
   };
@@ -361,14 +361,14 @@ test("a printer that knows no user of the site is read by the community, as befo
   const { monitor, world } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
     user: snmpUser(who),
   });
-  await monitor.round();
+  await monitor.pollAll();
   assert.deepEqual(
     [monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level],
     [undefined, 9],
   );
   const uri = monitor.addressOf(hall);
   world.must({ name: "set-printer", by: operator, printer: hall, uri, snmp: readerOf(snmpUser(who), seal) });
-  await monitor.round();
+  await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user", "one with a user of its own is read as that alone");
 });
 
@@ -388,7 +388,7 @@ test("an agent that refused is asked at once when somebody asks its printer agai
   const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
     user: snmpUser(who),
   });
-  await monitor.round();
+  await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user");
   await agent.restart([who]);
   await monitor.probeAnew(hall);
@@ -411,7 +411,7 @@ test("a printer that counts nothing over IPP is calibrated by the life count of 
     paperFile,
   } as const;
   const { monitor, delivery } = await stage(t, await printerAt(t, printer), agent.port);
-  await monitor.round();
+  await monitor.pollAll();
   const profile = await monitor.calibrate(hall, delivery);
   assert.partialDeepStrictEqual(profile, { perCopy: false, countsBlankBacks: false, source: "snmp" });
 });

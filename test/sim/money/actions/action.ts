@@ -36,7 +36,7 @@ export async function insist<N extends CommandName>(
 
 /** Own money as a box shows it. */
 export const ownMoneyAt = (box: SiteBox, user: UserId): Money =>
-  box.run?.accounting.ask({ name: "user-credit", user })?.own ?? money(0);
+  box.run?.accounting.query({ name: "user-credit", user })?.own ?? money(0);
 
 /** Picks the amount that a simulated person asks for: all of `amount`, half of it, or too much. */
 export const partOf = ({ chance }: Site, amount: number): Money =>

@@ -24,7 +24,7 @@ function grant(scene: Scene): Promise<unknown> {
 
 async function takeGrantBack(scene: Scene): Promise<void> {
   const { site, person } = scene;
-  const given = site.office.ask({ name: "user-credit", user: person.id })?.grants.at(-1);
+  const given = site.office.query({ name: "user-credit", user: person.id })?.grants.at(-1);
   if (given)
     await insist(scene, {
       name: "take-back-grant",
@@ -109,7 +109,7 @@ export async function transfer(scene: Scene): Promise<void> {
   const friend = site.chance.pick(site.people);
   if (friend === person || friend.neverPays) return;
   const amount = partOf(site, ownMoneyAt(box, person.id));
-  const isLent = (site.office.ask({ name: "user-credit", user: person.id })?.spendable ?? 0) < amount;
+  const isLent = (site.office.query({ name: "user-credit", user: person.id })?.spendable ?? 0) < amount;
   const id = site.nextId("transfer");
   const outcome = await insist(scene, {
     name: "transfer",

@@ -43,7 +43,7 @@ function changePlace({ site, person }: Scene): Promise<unknown> {
 async function leave(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (site.chance.is(0.3)) await beginWebPayment(scene);
-  const user = site.office.ask({ name: "user", id: person.id });
+  const user = site.office.query({ name: "user", id: person.id });
   const outcome = user && (await site.atOffice((office) => closePerson(office, user, admin)));
   if (outcome === undefined || isRefusal(outcome) || !site.people.includes(person)) return;
   site.people.splice(site.people.indexOf(person), 1);
@@ -56,9 +56,9 @@ async function leave(scene: Scene): Promise<void> {
 async function erase(scene: Scene, leaver?: Person): Promise<void> {
   const { site, box } = scene;
   const id = (leaver ?? (site.leavers.length > 0 ? site.chance.pick(site.leavers) : undefined))?.id;
-  const user = id && box.run?.accounting.ask({ name: "user", id });
+  const user = id && box.run?.accounting.query({ name: "user", id });
   if (!user || user.erasedAt !== undefined) return;
-  const { own, debt } = site.office.ask({ name: "user-credit", user: user.id }) ?? {};
+  const { own, debt } = site.office.query({ name: "user-credit", user: user.id }) ?? {};
   const about = { by: admin, id: site.nextId("leaver"), user: user.id, reason: "SEPA" };
   if (own) await insist(scene, { name: "pay-out", ...about, amount: own });
   if (debt && site.chance.is(0.5))

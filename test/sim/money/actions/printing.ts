@@ -30,7 +30,7 @@ const paperOf = ({ person }: Scene, { job, isColor, isTwoSided }: Document, side
 /** Any client can name any activity. */
 function nameActivity({ site, person }: Scene): string | undefined {
   const activity = site.chance.is(0.5) ? site.chance.pick(activities) : undefined;
-  const own = site.office.ask({ name: "user", id: person.id })?.activities ?? [];
+  const own = site.office.query({ name: "user", id: person.id })?.activities ?? [];
   if (activity !== undefined && !own.includes(activity)) site.events.count("activity named by a non-member");
   return activity;
 }
@@ -61,7 +61,7 @@ async function sendDocument(scene: Scene): Promise<Document | undefined> {
     ...defined({ activity: nameActivity(scene) }),
   };
   const outcome = await insist(scene, { name: "accept-job", by: boxActor(box), job });
-  box.greet(person.id);
+  box.announcePresence(person.id);
   return outcome === undefined || isRefusal(outcome) ? undefined : document;
 }
 
@@ -181,5 +181,5 @@ export const printingActions: readonly Action[] = [
   { weight: 22, run: print },
   { weight: 4, run: copy },
   { weight: 4, run: order },
-  { weight: 4, run: async ({ box, person }) => box.greet(person.id) },
+  { weight: 4, run: async ({ box, person }) => box.announcePresence(person.id) },
 ];

@@ -44,7 +44,7 @@ function changeQuota(scene: Scene): Promise<unknown> {
   const { site } = scene;
   const owner = pickOwner(scene);
   const before = site.office
-    .ask({ name: "quotas" })
+    .query({ name: "quotas" })
     .find((each) => each.owner.kind === owner.kind && each.owner.name === owner.name);
   if (!before) return setQuota(site, owner);
   const { limits, span } = before;

@@ -13,7 +13,7 @@ interface TillScene extends Scene {
   readonly state: TillState;
 }
 
-const viewAt = (box: SiteBox, till: TillName) => box.run?.accounting.ask({ name: "till", till });
+const viewAt = (box: SiteBox, till: TillName) => box.run?.accounting.query({ name: "till", till });
 
 /** Runs a cashier's act at a box that believes it has the till, after opening it. Two boxes may believe so after a move. */
 export const atTill =
@@ -100,7 +100,7 @@ function count(scene: TillScene): Promise<unknown> {
 }
 
 async function moveTill({ site, box }: Scene): Promise<void> {
-  const before = site.office.ask({ name: "till", till: site.chance.pick(tills) })?.till;
+  const before = site.office.query({ name: "till", till: site.chance.pick(tills) })?.till;
   if (!before || before.box === box.id) return;
   const outcome = await site.execute({ name: "set-till", by: admin, till: { ...before, box: box.id } });
   if (outcome && !isRefusal(outcome)) site.events.count("till moved");

@@ -58,7 +58,7 @@ export type Observation =
   | ({ readonly kind: "paper" } & Paper);
 
 /** Asks the product a question, as its pages do. */
-export type Ask = Accounting["ask"];
+export type Ask = Accounting["query"];
 
 /** The rules that the auditor checks; test/README.md says what each demands. */
 export const rules = [

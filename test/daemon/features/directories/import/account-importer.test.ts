@@ -46,7 +46,7 @@ async function place(t: TestContext) {
     ["bob", []],
     ["eve", ["Staff"]],
   ] as const)
-    await accounting.propose({
+    await accounting.execute({
       name: "add-user",
       by,
       user: `u-${login}` as UserId,
@@ -72,10 +72,10 @@ async function place(t: TestContext) {
       isBooked: () => false,
       caughtUp: async () => undefined,
     }),
-    of: (login: string) => accounting.ask({ name: "user-by-login", login }),
+    of: (login: string) => accounting.query({ name: "user-by-login", login }),
     budgets: () =>
       accounting
-        .ask({ name: "quotas" })
+        .query({ name: "quotas" })
         .map(({ owner, limits, span }) => [owner.kind, owner.name, limits.amount, span]),
   };
 }
@@ -114,7 +114,7 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
     ["activity", "Physics / Lab 2", 305_000, "year"],
   ]);
   const units = accounting
-    .ask({ name: "units", kind: "activity" })
+    .query({ name: "units", kind: "activity" })
     .map(({ unit: { name, title, comment, closed } }) => [name, title, comment, closed]);
   assert.deepEqual(units, [
     ["Library", undefined, undefined, undefined],
@@ -136,7 +136,7 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
   );
   assert.deepEqual(await people.undo(done.id, by), { undone: 7, kept: 0 });
   assert.deepEqual(
-    [budgets(), accounting.ask({ name: "units", kind: "activity" }), of("bob")?.activities],
+    [budgets(), accounting.query({ name: "units", kind: "activity" }), of("bob")?.activities],
     [[], [], undefined],
   );
 });
@@ -144,12 +144,12 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
 test("a person has one department, and a budget of this site stays", async (t) => {
   const { accounting, accounts, people, of, budgets } = await place(t);
   const owner = { kind: "department", name: "Letters" } as const;
-  await accounting.propose({
+  await accounting.execute({
     name: "set-quota",
     by,
     quota: { owner, limits: { amount: 70_000, pages: 9 }, span: "month", zone: "UTC" },
   });
-  await accounting.propose({
+  await accounting.execute({
     name: "change-user",
     by,
     user: "u-eve" as UserId,
@@ -170,7 +170,7 @@ test("a person has one department, and a budget of this site stays", async (t) =
     ["department", "Letters", 70_000, "month"],
     ["department", "Sciences", 100_000, "month"],
   ]);
-  await accounting.propose({
+  await accounting.execute({
     name: "change-user",
     by,
     user: "u-eve" as UserId,

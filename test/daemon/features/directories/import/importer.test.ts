@@ -53,10 +53,10 @@ async function place(t: TestContext) {
     data,
   });
   const stop = pins.start();
-  const importer = (over: Partial<Pick<Accounting, "propose">> = {}): PeopleImporter => {
+  const importer = (over: Partial<Pick<Accounting, "execute">> = {}): PeopleImporter => {
     const door = {
-      ask: accounting.ask.bind(accounting),
-      propose: accounting.propose.bind(accounting),
+      query: accounting.query.bind(accounting),
+      execute: accounting.execute.bind(accounting),
       ...over,
     };
     return new PeopleImporter({
@@ -80,24 +80,24 @@ const commands = 5;
 
 test("an import taken back gives people their name, cards and code of before", async (t) => {
   const { accounting, importer } = await place(t);
-  await accounting.propose({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   const one = importer();
   const done = await one.run(list(people), by, choices);
   assert.ok("id" in done, JSON.stringify(done));
   assert.deepEqual([done.added, done.changed, done.refused], [1, 1, []]);
-  const { code, cards, name } = accounting.ask({ name: "user", id: ann }) ?? {};
+  const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
   assert.deepEqual([code, cards, name], [index("87654321"), [index("C0FFEE")], "Ann B"]);
   assert.deepEqual(
     (await one.past()).map(({ id, added, changed, partial }) => [id, added, changed, partial]),
     [[done.id, 1, 1, false]],
   );
   assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 0 });
-  const after = accounting.ask({ name: "user", id: ann });
+  const after = accounting.query({ name: "user", id: ann });
   assert.deepEqual(
     [after?.code, after?.cards, after?.name, after?.department],
     [index("12345678"), [], "Ann\u2028", undefined],
   );
-  assert.equal(accounting.ask({ name: "user-by-login", login: "bob" }), undefined);
+  assert.equal(accounting.query({ name: "user-by-login", login: "bob" }), undefined);
   assert.deepEqual(await one.past(), []);
 });
 
@@ -110,21 +110,21 @@ test("a code that an import gave to somebody who had none is taken back, unless 
   ] as const) {
     const done = await one.run(list("login;code\nann;87654321\n"), by, choices);
     assert.ok("id" in done, JSON.stringify(done));
-    if (later) await accounting.propose({ name: "set-code", by, user: ann, index: index(later), digits: 8 });
+    if (later) await accounting.execute({ name: "set-code", by, user: ann, index: index(later), digits: 8 });
     assert.deepEqual(await one.undo(done.id, by), { undone: 1 - kept, kept });
-    assert.equal(accounting.ask({ name: "user", id: ann })?.code, left && index(left));
-    assert.equal(accounting.ask({ name: "user-by-code", indexes: [index("87654321")] }), undefined);
+    assert.equal(accounting.query({ name: "user", id: ann })?.code, left && index(left));
+    assert.equal(accounting.query({ name: "user-by-code", indexes: [index("87654321")] }), undefined);
   }
 });
 
 test("what a killed import did is listed by the next life of the box, and taken back", async (t) => {
   const { accounting, importer } = await place(t);
-  await accounting.propose({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   for (let steps = 0; steps < commands; steps++) {
     let left = steps;
     const propose = (command: never): Promise<never> =>
-      left-- > 0 ? (accounting.propose(command) as Promise<never>) : new Promise(() => undefined);
-    void importer({ propose: propose as never }).run(list(people), by, choices);
+      left-- > 0 ? (accounting.execute(command) as Promise<never>) : new Promise(() => undefined);
+    void importer({ execute: propose as never }).run(list(people), by, choices);
     const next = importer();
     const started = async (): Promise<string> => {
       for (;;) {
@@ -136,9 +136,9 @@ test("what a killed import did is listed by the next life of the box, and taken 
     const id = await started();
     assert.equal((await next.past())[0]?.partial, true);
     await next.undo(id, by);
-    const { code, cards, name } = accounting.ask({ name: "user", id: ann }) ?? {};
+    const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
     assert.deepEqual([code, cards, name], [index("12345678"), [], "Ann\u2028"], `after ${steps} steps`);
-    assert.equal(accounting.ask({ name: "user-by-login", login: "bob" }), undefined, `after ${steps} steps`);
+    assert.equal(accounting.query({ name: "user-by-login", login: "bob" }), undefined, `after ${steps} steps`);
     assert.deepEqual(await next.past(), []);
   }
 });
@@ -146,8 +146,8 @@ test("what a killed import did is listed by the next life of the box, and taken 
 test("credit of another product is given once, adds up, and goes with the import; who paid since keeps it", async (t) => {
   const { accounting, importer } = await place(t);
   const balance = (login: string): number => {
-    const user = accounting.ask({ name: "user-by-login", login });
-    return (user && accounting.ask({ name: "user-credit", user: user.id })?.balance) ?? 0;
+    const user = accounting.query({ name: "user-by-login", login });
+    return (user && accounting.query({ name: "user-credit", user: user.id })?.balance) ?? 0;
   };
   const export1 = "Nom;Nom affich\u00e9;Cr\u00e9dit\nann;Ann;12,50 EUR\nbob;Bob;1 000,00\neve;Eve;0,00\n";
   const one = importer();
@@ -164,9 +164,9 @@ test("credit of another product is given once, adds up, and goes with the import
   assert.ok("id" in again);
   assert.deepEqual(again.credit, { listed: 10_125_000, before: 10_125_000, after: 10_125_000 });
 
-  const bob = accounting.ask({ name: "user-by-login", login: "bob" });
+  const bob = accounting.query({ name: "user-by-login", login: "bob" });
   assert.ok(bob);
-  await accounting.propose({
+  await accounting.execute({
     name: "top-up",
     by,
     id: "c-bob" as CommandId,
@@ -240,7 +240,7 @@ test("Gespage's columns are known by their names, with a person's other login an
   });
   assert.ok("id" in done, JSON.stringify(done));
   assert.deepEqual([done.added, done.refused], [1, []]);
-  const user = accounting.ask({ name: "user-by-login", login: "hugo.petit" });
+  const user = accounting.query({ name: "user-by-login", login: "hugo.petit" });
   const { login, name, limited, comment, homeFolder, asksActivity, release, cards } = user ?? {};
   assert.deepEqual(
     { login, name, limited, comment, homeFolder, asksActivity, release, cards: cards?.length },
@@ -259,7 +259,7 @@ test("Gespage's columns are known by their names, with a person's other login an
 
 test("first PINs follow in the background, and an import taken back takes only those that are still its own", async (t) => {
   const { accounting, importer, pins } = await place(t);
-  const pinOf = (login: string): string | undefined => accounting.ask({ name: "user-by-login", login })?.pin;
+  const pinOf = (login: string): string | undefined => accounting.query({ name: "user-by-login", login })?.pin;
   const arrived = async (): Promise<void> => {
     while (pins.waiting > 0) await clock.sleep(5);
   };
@@ -277,7 +277,7 @@ test("first PINs follow in the background, and an import taken back takes only t
   const second = await one.run(list("login;pin\nann;0420\n"), by, choices);
   assert.ok("id" in second);
   await arrived();
-  await accounting.propose({ name: "change-user", by, user: ann, change: { pin: "their own" } });
+  await accounting.execute({ name: "change-user", by, user: ann, change: { pin: "their own" } });
   assert.deepEqual(await one.undo(second.id, by), { undone: 0, kept: 1 });
   assert.equal(pinOf("ann"), "their own");
 });

@@ -54,7 +54,7 @@ async function place(t: TestContext) {
   });
   const ended = async ({ source, run: number }: SourceRun): Promise<SourceRun> => {
     for (;;) {
-      const run = accounting.ask({ name: "run", source });
+      const run = accounting.query({ name: "run", source });
       if (run?.run === number && run.endedAt !== undefined) return run;
       await clock.sleep(5);
     }
@@ -62,8 +62,8 @@ async function place(t: TestContext) {
   /** Reads a list as a whole, and answers how it ended. */
   const read = async (list: string | Uint8Array, leavers?: number, source = school): Promise<SourceRun> => {
     await writeFile(join(folder, source), list);
-    if (!accounting.ask({ name: "source", source }))
-      await accounting.propose({
+    if (!accounting.query({ name: "source", source }))
+      await accounting.execute({
         name: "set-source",
         by,
         source: { name: source, kind: "list", options: { file: source } },
@@ -72,7 +72,7 @@ async function place(t: TestContext) {
     assert.ok(!isRefusal(begun), JSON.stringify(begun));
     return ended(begun);
   };
-  const named = (login: string) => accounting.ask({ name: "user-by-login", login });
+  const named = (login: string) => accounting.query({ name: "user-by-login", login });
   return { accounting, runs, reader, folder, read, ended, named, given };
 }
 
@@ -99,14 +99,14 @@ test("people come from a list, change with it, and are left alone when it says t
   const renamed = `${head}\namelie;Amélie;C1000;0\n${rows(1, 20).slice(head.length + 1)}`;
   assert.deepEqual((await read(renamed)).counts, { read: 20, added: 0, changed: 1, left: 0, refused: 0 });
   assert.equal(named("amelie")?.id, named("p0")?.id, "a changed login is the same person");
-  assert.equal(accounting.ask({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
+  assert.equal(accounting.query({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
 });
 
 test("a list gives credit and PIN once, whatever it says later", async (t) => {
   const { read, named, accounting, given } = await place(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
-    accounting.ask({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
+    accounting.query({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
   const first = await read(listed("12,50 €"));
   assert.deepEqual([first.counts?.added, first.counts?.refused, balance(), given], [2, 1, 125_000, ["0420"]]);
   await read(listed("99,00"));
@@ -117,7 +117,7 @@ test("a list gives credit and PIN once, whatever it says later", async (t) => {
 test("a list that a program put there is read by itself, once, whoever looks", async (t) => {
   const { reader, folder, accounting, named } = await place(t);
   const file = "export.csv";
-  await accounting.propose({
+  await accounting.execute({
     name: "set-source",
     by,
     source: { name: school, kind: "list", options: { file } },
@@ -125,16 +125,16 @@ test("a list that a program put there is read by itself, once, whoever looks", a
   const look = (): Promise<unknown> => Promise.all([reader().runDue(), reader().runDue()]);
   await writeFile(join(folder, file), rows(0, 5));
   await look();
-  assert.equal(accounting.ask({ name: "run", source: school }), undefined, "it may still be copied");
+  assert.equal(accounting.query({ name: "run", source: school }), undefined, "it may still be copied");
   const aMinuteAgo = clock.now() / 1000 - 60;
   await utimes(join(folder, file), aMinuteAgo, aMinuteAgo);
   await look();
   assert.deepEqual(
-    [accounting.ask({ name: "run", source: school })?.run, named("p4")?.name],
+    [accounting.query({ name: "run", source: school })?.run, named("p4")?.name],
     [1, "Person 4"],
   );
   await look();
-  assert.equal(accounting.ask({ name: "run", source: school })?.run, 1, "it is the same file");
+  assert.equal(accounting.query({ name: "run", source: school })?.run, 1, "it is the same file");
 });
 
 test("a list that comes empty, damaged or without logins closes nobody", async (t) => {
@@ -157,7 +157,7 @@ test("half a school is gone: they stay until an administrator says yes, and thei
   await read(rows(0, 200));
   const gone = named("p150");
   assert.ok(gone);
-  await accounting.propose({
+  await accounting.execute({
     name: "top-up",
     by,
     id: "t-1" as never,
@@ -168,18 +168,18 @@ test("half a school is gone: they stay until an administrator says yes, and thei
   const half = await read(rows(0, 100));
   assert.deepEqual([half.awaits, half.counts?.left], [100, 0]);
   assert.equal(named("p150")?.leavingSince, undefined);
-  const source = accounting.ask({ name: "source", source: school });
+  const source = accounting.query({ name: "source", source: school });
   const preview = source && (await runs.preview(source));
   assert.ok(preview && !isSourceProblem(preview) && preview.asks && preview.left.length === 100);
   assert.equal((await read(rows(0, 90), 100)).awaits, 110, "a yes to a hundred is none to more");
   const sure = await read(rows(0, 100), 100);
   assert.deepEqual([sure.awaits, sure.counts?.left], [undefined, 100]);
-  assert.equal(accounting.ask({ name: "user", id: gone.id })?.closed, true);
-  assert.equal(accounting.ask({ name: "user-credit", user: gone.id })?.balance, 50_000);
+  assert.equal(accounting.query({ name: "user", id: gone.id })?.closed, true);
+  assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
   assert.equal((await read(rows(0, 99))).counts?.left, 1, "after a yes the days are counted anew");
   await read(rows(0, 200));
   assert.equal(named("p150")?.id, gone.id, "who returns is the same person");
-  assert.equal(accounting.ask({ name: "user-credit", user: gone.id })?.balance, 50_000);
+  assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
 });
 
 test("49 people fewer each hour are noticed at the second hour", async (t) => {
@@ -199,7 +199,7 @@ test("an activity that the source has no more is closed and keeps its name; it o
     ].join("\n");
   const activities = () =>
     accounting
-      .ask({ name: "units", kind: "activity" })
+      .query({ name: "units", kind: "activity" })
       .map(({ unit, members }) => [unit.name, unit.closed ?? false, members]);
   await read(list("P-1", "P-2"));
   await read(list("P-1", "P-1"));
@@ -208,7 +208,7 @@ test("an activity that the source has no more is closed and keeps its name; it o
     ["P-2", true, 0],
   ]);
   assert.deepEqual(
-    accounting.ask({ name: "units", kind: "group" }).map(({ unit }) => [unit.name, unit.closed]),
+    accounting.query({ name: "units", kind: "group" }).map(({ unit }) => [unit.name, unit.closed]),
     [["choir", undefined]],
   );
   await read(list("P-2", "P-1"));
@@ -217,7 +217,7 @@ test("an activity that the source has no more is closed and keeps its name; it o
     ["P-2", false, 1],
   ]);
   const own = { kind: "activity", name: "P-2", closed: true, source: "" as SourceName } as const;
-  await accounting.propose({ name: "set-unit", by, unit: own });
+  await accounting.execute({ name: "set-unit", by, unit: own });
   await read(list("P-2", "P-2"));
   assert.deepEqual(activities().toSorted(), [
     ["P-1", true, 0],
@@ -231,7 +231,7 @@ test("a list with other ids for the same logins brings no second school", async 
   const moved = rows(0, 100).replaceAll(/;(\d+)$/gm, ";new$1");
   const run = await read(moved);
   assert.deepEqual([run.awaits, run.counts?.added], [100, 0]);
-  assert.equal(accounting.ask({ name: "user-count" }), 101);
+  assert.equal(accounting.query({ name: "user-count" }), 101);
 });
 
 test("of two sources that claim one card the first keeps it, and the second has it once it is free", async (t) => {
@@ -240,7 +240,7 @@ test("of two sources that claim one card the first keeps it, and the second has 
   await read(`${head}\nann.b;Ann;C0FFEE;1`);
   await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
   const owner = (): string | undefined =>
-    accounting.ask({ name: "user-by-card", indexes: [index("C0FFEE")] })?.login;
+    accounting.query({ name: "user-by-card", indexes: [index("C0FFEE")] })?.login;
   assert.equal(owner(), "ann.b");
   await read(`${head}\nann.b;Ann;;1`);
   await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
@@ -305,7 +305,7 @@ test("three directories have a paul each, and nobody has another's card", {
       preset: "supann",
     };
     const domains = [`${realm}.example`];
-    await accounting.propose({
+    await accounting.execute({
       name: "set-source",
       by,
       source: { name: source, kind: "directory", order, domains, options, secret: readerPassword },
@@ -314,14 +314,14 @@ test("three directories have a paul each, and nobody has another's card", {
     assert.ok(!isRefusal(begun));
     assert.deepEqual([(await ended(begun)).problem, (await ended(begun)).counts?.added], [undefined, 1]);
   }
-  const nameOf = (typed: string): string | undefined => accounting.ask({ name: "user-by-name", typed })?.name;
+  const nameOf = (typed: string): string | undefined => accounting.query({ name: "user-by-name", typed })?.name;
   assert.deepEqual(
     realms.map((realm) => nameOf(`paul@${realm}.example`)),
     realms.map((realm) => `Paul of ${realm}`),
   );
   assert.equal(nameOf("paul"), undefined, "the name alone means none of them");
   assert.deepEqual(
-    realms.map((realm) => accounting.ask({ name: "user-by-card", indexes: [index(realm)] })?.name),
+    realms.map((realm) => accounting.query({ name: "user-by-card", indexes: [index(realm)] })?.name),
     realms.map((realm) => `Paul of ${realm}`),
   );
 });
@@ -342,7 +342,7 @@ test("codes of a supann directory get the names of their entities, and keep thos
     base: `ou=people,${baseOf("sciences")}`,
     account: readerOf("sciences"),
   };
-  await accounting.propose({
+  await accounting.execute({
     name: "set-source",
     by,
     source: { name: school, kind: "directory", options, secret: readerPassword },
@@ -352,11 +352,11 @@ test("codes of a supann directory get the names of their entities, and keep thos
     assert.ok(!isRefusal(begun));
     assert.equal((await ended(begun)).problem, undefined);
     return (["department", "group"] as const).map((kind) =>
-      accounting.ask({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title]),
+      accounting.query({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title]),
     );
   };
   assert.deepEqual(await titles(), [[["HS4", "UFR Sciences"]], [["student", "Students"]]]);
   const own = { kind: "department", name: "HS4", title: "Sciences", source: "" as SourceName } as const;
-  await accounting.propose({ name: "set-unit", by, unit: own });
+  await accounting.execute({ name: "set-unit", by, unit: own });
   assert.deepEqual(await titles(), [[["HS4", "Sciences"]], [["student", "Students"]]]);
 });

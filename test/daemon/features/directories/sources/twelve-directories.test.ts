@@ -63,7 +63,7 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
     const begun = await runs.run(source, { by, full: true });
     assert.ok(!isRefusal(begun), JSON.stringify(begun));
     for (;;) {
-      const run = accounting.ask({ name: "run", source });
+      const run = accounting.query({ name: "run", source });
       if (run?.run === begun.run && run.endedAt !== undefined) return run;
       await clock.sleep(5);
     }
@@ -79,13 +79,13 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
       domains: [`${realm}.example`],
       secret: readerPassword,
     } as const;
-    await accounting.propose({ name: "set-source", by, source });
+    await accounting.execute({ name: "set-source", by, source });
     assert.equal((await read(realm)).problem, undefined);
   }
-  const people = (): number => accounting.ask({ name: "user-count" });
+  const people = (): number => accounting.query({ name: "user-count" });
   const everybody = people();
   assert.equal(everybody, realms.length * each + 3, "with Ann, and two people called paul");
-  const nameOf = (typed: string): string | undefined => accounting.ask({ name: "user-by-name", typed })?.name;
+  const nameOf = (typed: string): string | undefined => accounting.query({ name: "user-by-name", typed })?.name;
   assert.deepEqual(["paul@realm0.example", "paul@realm1.example", "paul"].map(nameOf), [
     "Paul of realm0",
     "Paul of realm1",
@@ -93,12 +93,12 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   ]);
 
   const creditOf = (typed: string): number | undefined => {
-    const user = accounting.ask({ name: "user-by-name", typed })?.id;
-    return user && accounting.ask({ name: "user-credit", user })?.balance;
+    const user = accounting.query({ name: "user-by-name", typed })?.id;
+    return user && accounting.query({ name: "user-credit", user })?.balance;
   };
-  const paul = accounting.ask({ name: "user-by-name", typed: "paul@realm0.example" });
+  const paul = accounting.query({ name: "user-by-name", typed: "paul@realm0.example" });
   assert.ok(paul);
-  await accounting.propose({
+  await accounting.execute({
     name: "top-up",
     by,
     id: "cash" as CommandId,

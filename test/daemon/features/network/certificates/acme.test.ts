@@ -53,7 +53,7 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
   const web = createServer((request, response) => {
     const token = /^\/\.well-known\/acme-challenge\/(.+)$/.exec(request.url ?? "")?.[1] ?? "";
     const proof =
-      listens && certificates.knows(String(request.headers.host).replace(/:\d+$/, ""))
+      listens && certificates.isOwnName(String(request.headers.host).replace(/:\d+$/, ""))
         ? certificates.proof(token)
         : undefined;
     response.writeHead(proof === undefined ? 404 : 200).end(proof);
@@ -111,10 +111,10 @@ test("ordered, in force, renewed at two thirds of its life; its secrets stand in
     "impression.school.example",
     "print.school.example",
   ]);
-  assert.ok(it.certificates.isVouched("print.school.example") && it.certificates.tls);
+  assert.ok(it.certificates.hasExternalCertificate("print.school.example") && it.certificates.tls);
   const { from = 0, until = 0 } = first.inForce ?? {};
   assert.ok(Math.abs((first.acme?.nextAt ?? 0) - (from + ((until - from) * 2) / 3)) < minute);
-  await it.certificates.look();
+  await it.certificates.checkNow();
   assert.equal(
     it.certificates.state().inForce?.fingerprint,
     first.inForce?.fingerprint,
@@ -179,7 +179,7 @@ test("ordered through the site's proxy, and only there; one that refuses is told
   assert.deepEqual(new Set(proxy.asked), new Set([server]));
   proxy.refuses = true;
   it.clock.advance(41 * day);
-  await it.certificates.look();
+  await it.certificates.checkNow();
   const { acme } = await it.until((state) => state.acme?.problem !== undefined);
   assert.equal(acme?.problem?.kind, "unreachable");
 });

@@ -140,15 +140,15 @@ test("a new name, and age, make a new one under the running listener; the author
 }, async (t) => {
   const it = await stage(t);
   const first = await it.shown("localhost");
-  await it.certificates.look();
+  await it.certificates.checkNow();
   assert.equal(await it.shown("localhost"), first, "nothing changed, nothing is made");
   it.names = ["print.school.example"];
-  await it.certificates.look();
+  await it.certificates.checkNow();
   const named = await it.shown("localhost");
   assert.notEqual(named, first);
   assert.equal(await it.curl("print.school.example"), "here");
   it.names = [];
-  await it.certificates.look();
+  await it.certificates.checkNow();
   await assert.rejects(
     it.curl("print.school.example"),
     /60|subject name/,
@@ -156,10 +156,10 @@ test("a new name, and age, make a new one under the running listener; the author
   );
   const third = await it.shown("localhost");
   it.clock.advance(250 * day);
-  await it.certificates.look();
+  await it.certificates.checkNow();
   assert.equal(await it.shown("localhost"), third);
   it.clock.advance(20 * day);
-  await it.certificates.look();
+  await it.certificates.checkNow();
   const renewed = await it.shown("localhost");
   assert.notEqual(renewed, third, "at two thirds of its life");
   const again = await it.again();
@@ -173,7 +173,7 @@ test("a box that starts in 1970 is trusted once its clock is right", { skip }, a
   const { authority } = it.certificates.state();
   assert.ok(authority && authority.from < begin && authority.until > begin + 15 * 365 * day);
   it.clock.advance(begin + 300 * day);
-  await it.certificates.look();
+  await it.certificates.checkNow();
   const { inForce } = it.certificates.state();
   assert.ok(inForce && inForce.from <= it.clock.now() && inForce.until > it.clock.now() + 300 * day);
 });
@@ -186,7 +186,7 @@ test("one that was brought is shown for its names only; going back destroys it; 
   const from = await school(t);
   await from.leaf("print", { names: ["print.school.example", "*.school.example"] });
   const files = await Promise.all(["print.pem", "print.key", "middle.pem"].map((name) => from.file(name)));
-  assert.equal(await it.certificates.give(files, ""), undefined);
+  assert.equal(await it.certificates.upload(files, ""), undefined);
   const brought = await it.shown("print.school.example");
   assert.notEqual(brought, own);
   assert.equal(await it.shown("kiosk.school.example"), brought);
@@ -194,13 +194,13 @@ test("one that was brought is shown for its names only; going back destroys it; 
     assert.equal(await it.shown(host), own, host);
   assert.deepEqual(
     ["print.school.example", "x.school.example", "school.example", "quoin-ab12.local"].map((host) =>
-      it.certificates.isVouched(host),
+      it.certificates.hasExternalCertificate(host),
     ),
     [true, true, false, false],
   );
   assert.equal(it.certificates.publicName, "print.school.example");
-  assert.ok(it.certificates.knows("kiosk.school.example") && !it.certificates.knows("evil.example"));
-  assert.ok(await it.certificates.give([Buffer.from("nonsense")], ""));
+  assert.ok(it.certificates.isOwnName("kiosk.school.example") && !it.certificates.isOwnName("evil.example"));
+  assert.ok(await it.certificates.upload([Buffer.from("nonsense")], ""));
   assert.equal(await it.shown("print.school.example"), brought, "the old one stays until the new is good");
 
   const kept = join(it.data, "secrets", "tls");

@@ -50,8 +50,8 @@ class Corner {
     const secrets = { ...seals, codeIndexes: (code: string) => [seals.codeIndex(code)] };
     const shared = {
       accounting: {
-        ask: accounting.ask.bind(accounting),
-        propose: (command: never) => around(() => accounting.propose(command)),
+        ask: accounting.query.bind(accounting),
+        propose: (command: never) => around(() => accounting.execute(command)),
       } as never,
       secrets,
       clock: this.clock,
@@ -76,7 +76,7 @@ class Corner {
     });
     sales.reports.ready({
       cents: price / 100,
-      given: async () => this.given,
+      countDispensed: async () => this.given,
       give: () =>
         around(() => {
           const card = this.cards.shift();
@@ -122,7 +122,7 @@ class Corner {
   }
 
   creditOf(user: UserId): number {
-    return this.box.deps.accounting.ask({ name: "user-credit", user })?.spendable ?? 0;
+    return this.box.deps.accounting.query({ name: "user-credit", user })?.spendable ?? 0;
   }
 
   users(): readonly User[] {
@@ -148,7 +148,7 @@ test("a card costs its price, opens its own account, and the rest is its credit"
   assert.ok(!isRefusal(sold));
   assert.match(sold.login, /^card-\d{6}$/);
   assert.equal(sold.credit, paid - price);
-  const found = corner.box.deps.accounting.ask({
+  const found = corner.box.deps.accounting.query({
     name: "user-by-card",
     indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
   });
@@ -188,7 +188,7 @@ test("a card that was read as the box was cut off is its buyer's once the box is
   const user = await begun(sales);
   corner.pay(user);
   const { accounting } = corner.box.deps;
-  const { propose } = accounting;
+  const { execute: propose } = accounting;
   let isCut = true;
   const propose2: typeof propose = async (...asked) => {
     if (isCut && asked[0].name === "sell-card") throw new Error("cut off");
@@ -198,7 +198,7 @@ test("a card that was read as the box was cut off is its buyer's once the box is
   await assert.rejects(sales.sell(user), /cut off/);
   isCut = false;
   await corner.pass();
-  const found = accounting.ask({
+  const found = accounting.query({
     name: "user-by-card",
     indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
   });

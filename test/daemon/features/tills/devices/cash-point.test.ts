@@ -14,7 +14,7 @@ test("a hopper that falls silent amid a payout is no longer offered, and what it
     name: "hopper 3",
     cents: 50,
     canGive: true,
-    given: async () => given,
+    countDispensed: async () => given,
     give: async () => {
       given = 1;
       controls.hoppers = [];

@@ -56,10 +56,10 @@ export class PaymentHall {
         step(() => void (hall.disk = structuredClone(change(hall.disk)))),
     };
     const propose = (command: never) =>
-      step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.propose(command)));
+      step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.execute(command)));
     return {
       file: file as never,
-      accounting: { ask: accounting.ask.bind(accounting), propose } as never,
+      accounting: { ask: accounting.query.bind(accounting), propose } as never,
       by: { kind: "box", name: "box-1" },
       till,
       title: "Hall",
@@ -119,12 +119,12 @@ export class PaymentHall {
 
   /** In cents. */
   get credit(): number {
-    return (this.box.deps.accounting.ask({ name: "user-credit", user })?.spendable ?? 0) / 100;
+    return (this.box.deps.accounting.query({ name: "user-credit", user })?.spendable ?? 0) / 100;
   }
 
   /** Cents of the payments that are listed to be compared with the device's report. */
   get listed(): readonly number[] {
-    return (this.box.deps.accounting.ask({ name: "till", till })?.state?.unclaimed ?? []).map(
+    return (this.box.deps.accounting.query({ name: "till", till })?.state?.unclaimed ?? []).map(
       ({ amount = 0 }) => amount / 100,
     );
   }

@@ -42,7 +42,7 @@ test("an iPhone's raster comes out of a printer of PCL, and of one of PDF withou
     const ask = ({ name }: { name: string }) =>
       name === "engines" ? engines : { capabilities: { ...able, formats } };
     const deliver = makeFirst(
-      { accounting: { ask: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
+      { accounting: { query: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
       async (order) => {
         for await (const piece of order.document()) {
           came.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
@@ -104,9 +104,9 @@ test("a document that cannot be made leaves its job held and its owner's money a
 
   const accounting: typeof deps.accounting = {
     ...deps.accounting,
-    ask: ((query: { name: string }) =>
-      query.name === "engines" ? ["ghostscript"] : deps.accounting.ask(query as never)) as never,
-    propose: deps.accounting.propose,
+    query: ((query: { name: string }) =>
+      query.name === "engines" ? ["ghostscript"] : deps.accounting.query(query as never)) as never,
+    execute: deps.accounting.execute,
   };
   const conversion: Conversion = {
     make: () => Promise.reject(new Fault("engine-failed", "it broke", { retry: "later" })),
@@ -123,7 +123,7 @@ test("a document that cannot be made leaves its job held and its owner's money a
   assert.ok(!isRefusal(running), JSON.stringify(running));
   const settled = await running.done;
   assert.equal(settled.heldAgain, true);
-  const userCredit = accounting.ask({ name: "user-credit", user: ann });
+  const userCredit = accounting.query({ name: "user-credit", user: ann });
   assert.deepEqual([userCredit?.balance, userCredit?.reserved], [50_000, 0]);
   assert.match(reasonSentence("en", "engine-failed") ?? "", /couldn't be converted/);
   assert.match(reasonSentence("fr", "engine-failed") ?? "", /converti/);

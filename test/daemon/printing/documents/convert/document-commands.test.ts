@@ -184,7 +184,7 @@ async function atPrinter(
   let told: unknown[] = [];
   let papers = "";
   const deliver = makeFirst(
-    { accounting: { ask: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog },
+    { accounting: { query: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog },
     async (order) => {
       const parts: Uint8Array[] = [];
       for await (const part of order.document()) parts.push(part);

@@ -13,7 +13,7 @@ const sans = { path: "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf", index: 0
 const shaper = new TextShaper(readFileSync(textFont), () => [sans]);
 const glyphsOf = (text: string, font = 0): (number | undefined)[] =>
   Array.from(text, (sign) => shaper.fonts[font]?.glyph(sign.codePointAt(0) ?? 0));
-const set = (text: string) => shaper.set(text);
+const set = (text: string) => shaper.shapeLine(text);
 const places = (text: string): number[] => set(text).glyphs.map(({ x }) => Math.round(x * 1000));
 
 test("Arabic letters stand from right to left, joined", () => {

@@ -158,7 +158,7 @@ test("a hidden layer does not come out of a raster printer", { skip }, async (t)
   const ask = ({ name }: { name: string }) => (name === "engines" ? ["ghostscript"] : { capabilities });
   const raster: Uint8Array[] = [];
   const parts = {
-    accounting: { ask: ask as never },
+    accounting: { query: ask as never },
     conversion: await conversionFor(t),
     toPdf: pdfium.toPdf,
     log: quietLog,

@@ -90,7 +90,7 @@ test("a jam holds the next side back until it is mended, and says why", async (t
     ...following,
     progress: (now) => {
       heard.push(now);
-      if (now.impressions === 2 && now.state === "printing") hand.hinder("jam");
+      if (now.impressions === 2 && now.state === "printing") hand.setTrouble("jam");
       if (now.state === "stopped") stopped.resolve();
     },
   });
@@ -98,7 +98,7 @@ test("a jam holds the next side back until it is mended, and says why", async (t
   assert.deepEqual(heard.at(-1), { state: "stopped", impressions: 2, reasons: ["media-jam"] });
   assert.deepEqual(await stateOf(device), { state: "stopped", reasons: ["media-jam"] });
   assert.equal(hand.sides.length, 2);
-  hand.hinder(undefined);
+  hand.setTrouble(undefined);
   const { final, impressions } = await printing;
   assert.deepEqual({ final, impressions }, { final: "completed", impressions: 3 });
   assert.deepEqual(await stateOf(device), { state: "idle", reasons: [] });
@@ -112,7 +112,7 @@ test("out of paper, the job can be stopped, and what came out is the evidence", 
     signal: stop.signal,
     progress: ({ state, impressions }) => {
       if (state === "stopped") stop.abort();
-      else if (impressions === 1) hand.hinder("empty");
+      else if (impressions === 1) hand.setTrouble("empty");
     },
   });
   assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["canceled", 1, true]);
@@ -120,7 +120,7 @@ test("out of paper, the job can be stopped, and what came out is the evidence", 
 
 test("switched off, it takes nothing and answers nothing", async (t) => {
   const { device, hand } = await played(t);
-  hand.hinder("off");
+  hand.setTrouble("off");
   const following = follow();
   await assert.rejects(device.print(orderOf(1), following), (error) => isFault(error, "printer-failed"));
   await assert.rejects(device.status(soon), (error) => isFault(error, "printer-failed"));

@@ -22,7 +22,7 @@ async function asked(t: TestContext, answer: Parameters<typeof startLiar>[0]) {
   const liar = await startLiar(answer);
   t.after(() => liar.close());
   const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: liar.port } };
-  return { liar, read: () => SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(20_000), readCondition) };
+  return { liar, read: () => SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(20_000), readCondition) };
 }
 
 /** Each identifier with one more arc, and a value. */
@@ -117,7 +117,7 @@ test("only who knows the password sets the clock by which questions are signed",
   const clock = { ...systemClock, monotonic: () => 0 };
   const session = new SnmpSession(user, { clock, random: systemRandom });
   const timeAsked = () => {
-    const { boots, time } = decodePacket(session.question(7, ["1.3"])) ?? {};
+    const { boots, time } = decodePacket(session.buildRequest(7, ["1.3"])) ?? {};
     return [boots, time];
   };
   session.hear(securely(reportOf(4), 7, {}, { boots: 9, time: 9 }), 7);

@@ -40,7 +40,7 @@ async function agentOf(t: TestContext) {
   const reader =
     (who: SnmpPasswords, session = new SnmpSession(snmpUser(who), deps)) =>
     (): Promise<LifeCount | undefined | string> =>
-      SnmpLine.to("127.0.0.1", { ...deps, session }, AbortSignal.timeout(10_000), readCounters).catch(
+      SnmpLine.withConnection("127.0.0.1", { ...deps, session }, AbortSignal.timeout(10_000), readCounters).catch(
         (error: unknown) => {
           if (!isFault(error)) throw error;
           return error.trouble ?? "";
@@ -49,7 +49,7 @@ async function agentOf(t: TestContext) {
   return {
     agent,
     reader,
-    byCommunity: () => SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters),
+    byCommunity: () => SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters),
   };
 }
 
